@@ -1,11 +1,12 @@
 // The timeline: a slider over the story's captions, with the mark of each line of Story.
-import { type PointerEvent, useMemo, useRef } from 'react';
+import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { useActions, useLab } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { playbackOf } from '../../../playback/store';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { timelineOf } from '../story/story-model';
+import { SeekScheduler } from './seek-scheduler';
 
 export function Scrubber() {
   const lab = useLab();
@@ -16,7 +17,10 @@ export function Scrubber() {
   const isLive = useUiStore((ui) => ui.viewPosition === 'live');
   const { marks, places } = useMemo(() => timelineOf({ outline, beats }, lab.trace.latest()), [outline, beats, lab]);
   const track = useRef<HTMLDivElement>(null);
+  const handle = useRef<HTMLSpanElement>(null);
   const isDragging = useRef(false);
+  const [seeks] = useState(() => new SeekScheduler());
+  useEffect(() => () => seeks.request(undefined), [seeks]);
 
   const end = Math.max(1, beats.length); // the position after the last caption is the live view
   const exact = beats.findIndex(({ id }) => id === current?.id);
@@ -38,13 +42,20 @@ export function Scrubber() {
     const { left, width } = track.current.getBoundingClientRect();
     const distances = [...places, 1].map((place) => Math.abs(left + place * width - clientX));
     const nearest = distances.indexOf(Math.min(...distances));
-    if (nearest !== position) seek(nearest);
+    // The handle moves at once, without a render. The picture follows when there is time.
+    handle.current?.style.setProperty('--pointer', `${Math.min(width, Math.max(0, clientX - left))}px`);
+    seeks.request(nearest === position ? undefined : () => seek(nearest));
   };
   const startDrag = (event: PointerEvent) => {
     isDragging.current = event.button === 0;
     event.currentTarget.setPointerCapture(event.pointerId);
     event.currentTarget.querySelector('input')?.focus();
     followPointer(event);
+  };
+  const endDrag = () => {
+    isDragging.current = false;
+    seeks.flush();
+    handle.current?.style.removeProperty('--pointer');
   };
 
   return (
@@ -54,9 +65,7 @@ export function Scrubber() {
       title="Drag to go back. Each dot is a line of Story."
       onPointerDown={beats.length === 0 ? undefined : startDrag}
       onPointerMove={followPointer}
-      onLostPointerCapture={() => {
-        isDragging.current = false;
-      }}
+      onLostPointerCapture={endDrag}
       onMouseDown={(event) => event.preventDefault()} // keeps the focus on the input
       className="relative flex h-full touch-pan-y items-center has-enabled:cursor-pointer"
     >
@@ -75,8 +84,10 @@ export function Scrubber() {
           />
         ))}
         <span
+          ref={handle}
+          data-handle=""
           className="absolute top-1/2 size-4 -translate-1/2 rounded-full border-2 border-panel bg-accent"
-          style={{ left: `${100 * (places[position] ?? 1)}%` }}
+          style={{ left: `var(--pointer, ${100 * (places[position] ?? 1)}%)` }}
         />
       </div>
       <input

@@ -112,6 +112,31 @@ it('goes to a line by a click on its mark, and on from there by keyboard', async
   expect(useUiStore.getState().viewPosition).toBe('live');
 });
 
+it('moves the timeline’s handle with the pointer before the picture follows', async () => {
+  await show(await seatSteps());
+  const [timeline, handle] = all('[data-timeline], [data-timeline] [data-handle]');
+  const centreOf = (element: Element | undefined) => {
+    const { left = 0, width = 0 } = element?.getBoundingClientRect() ?? {};
+    return left + width / 2;
+  };
+  const [first, split = 0] = [0, 2].map((line) => centreOf(marks('[data-timeline]')[line]));
+  const send = (type: string, clientX = 0) =>
+    timeline?.dispatchEvent(new PointerEvent(type, { bubbles: true, pointerId: 1, clientX }));
+
+  // All of this happens in one task, as when the page is still drawing the first caption.
+  send('pointerdown', first);
+  const { viewPosition } = useUiStore.getState();
+  for (const x of [split + 100, split + 1]) {
+    send('pointermove', x);
+    expect(centreOf(handle)).toBeCloseTo(x, 0);
+    expect(useUiStore.getState().viewPosition).toBe(viewPosition);
+  }
+
+  send('lostpointercapture');
+  await expect.poll(caption).toMatch(/^The network splits/);
+  expect(centreOf(handle)).toBeCloseTo(centreOf(marks('[data-timeline]')[2]), 0);
+});
+
 it('explains a request by its own captions, and not by the gossip that follows it', async () => {
   const lab = await createLab();
   await lab.runFor(1000);
