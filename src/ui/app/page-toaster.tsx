@@ -12,6 +12,9 @@ const MIN_HEIGHT_PX = 96;
 
 const CORNER: ToastPlace = { position: 'bottom-right', offset: { bottom: '5.5rem' } };
 
+/** A low window has its text at the left of the picture, and in a lesson no top bar. */
+const OVER_TEXT: ToastPlace = { position: 'top-left', offset: 4, width: 'calc(min(36vw, 24rem) - 8px)' };
+
 interface PageToasterProps {
   readonly theme: NonNullable<ToasterProps['theme']>;
   /** Whether the page draws a cluster. */
@@ -20,14 +23,16 @@ interface PageToasterProps {
 
 export function PageToaster({ theme, hasStage }: PageToasterProps) {
   const isPhone = useScreen(({ size }) => size === 'phone'); // it has its controls at the bottom
-  const place = usePlaceOverStory() ?? (hasStage || isPhone ? TOP_BAR : CORNER);
+  const isLow = useScreen((screen) => screen.isLow);
+  const besideStage = isLow ? OVER_TEXT : TOP_BAR;
+  const elsewhere = isPhone ? TOP_BAR : CORNER;
+  const place = usePlaceOverStory(isLow) ?? (hasStage ? besideStage : elsewhere);
   return <Toaster theme={theme} place={place} />;
 }
 
 /** Undefined if the screen has no story with enough room. */
-function usePlaceOverStory(): ToastPlace | undefined {
+function usePlaceOverStory(isLow: boolean): ToastPlace | undefined {
   const { story, slot } = useNoticeArea();
-  const isLow = useScreen((screen) => screen.isLow);
   const [place, setPlace] = useState<ToastPlace>();
 
   useLayoutEffect(() => {
