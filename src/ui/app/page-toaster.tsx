@@ -13,7 +13,7 @@ const MIN_HEIGHT_PX = 96;
 const CORNER: ToastPlace = { position: 'bottom-right', offset: { bottom: '5.5rem' } };
 
 /** A low window has its text at the left of the picture, and in a lesson no top bar. */
-const OVER_TEXT: ToastPlace = { position: 'top-left', offset: 4, width: 'calc(min(36vw, 24rem) - 8px)' };
+const OVER_TEXT: ToastPlace = { position: 'top-left', offset: 4, width: 'calc(min(33vw, 24rem) - 8px)' };
 
 interface PageToasterProps {
   readonly theme: NonNullable<ToasterProps['theme']>;

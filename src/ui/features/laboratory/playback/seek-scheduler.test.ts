@@ -33,18 +33,18 @@ it('a fast computer draws every caption that the pointer passes', () => {
 });
 
 it('a fast computer draws every caption again soon after a slow one', () => {
-  expect(drag(5, 60).drawn.slice(-5)).toEqual(CAPTIONS.slice(-5));
+  expect(drag(5, 60).drawn.slice(-20)).toEqual(CAPTIONS.slice(-20));
 });
 
 it('a slow computer skips captions, and draws the one on which the pointer rests', () => {
-  const { drawn } = drag(100);
+  const { drawn } = drag(170);
   expect(drawn).toEqual([29]);
   vi.runAllTimers();
   expect(drawn).toEqual([29, 0]);
 });
 
 it('releasing the pointer draws its caption at once, and only once', () => {
-  const { scheduler, drawn } = drag(100);
+  const { scheduler, drawn } = drag(170);
   scheduler.flush();
   expect(drawn).toEqual([29, 0]);
   vi.runAllTimers();
@@ -52,7 +52,7 @@ it('releasing the pointer draws its caption at once, and only once', () => {
 });
 
 it('returning to the caption on display withdraws the seek', () => {
-  const { scheduler, drawn } = drag(100);
+  const { scheduler, drawn } = drag(170);
   scheduler.request(undefined);
   vi.runAllTimers();
   expect(drawn).toEqual([29]);

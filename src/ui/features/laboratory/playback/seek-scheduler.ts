@@ -3,7 +3,7 @@
 
 /** A seek is slow if this much time passes before the page is painted. */
 const SLOW_SEEK_MS = 50;
-/** After a slow seek, the handle has the thread to itself for this many times as long, unless the pointer rests. */
+/** After a slow seek, the handle has the thread to itself for this many times the excess, unless the pointer rests. */
 const PAUSE_FACTOR = 5;
 const REST_MS = 120;
 
@@ -35,7 +35,7 @@ export class SeekScheduler {
 
   private onPainted(tookMs: number): void {
     const isSlow = tookMs > SLOW_SEEK_MS;
-    this.busyUntilMs = isSlow ? performance.now() + PAUSE_FACTOR * tookMs : 0;
+    this.busyUntilMs = isSlow ? performance.now() + PAUSE_FACTOR * (tookMs - SLOW_SEEK_MS) : 0;
     if (!isSlow) this.flush();
   }
 }
