@@ -66,10 +66,7 @@ export function TrafficPlot({
   };
 
   return (
-    <div
-      ref={container}
-      className={`relative grow ${row ? 'min-h-25 @max-2xl:min-h-30 small:in-data-[stage=traffic]:min-h-26!' : 'min-h-48'}`}
-    >
+    <div ref={container} className={`relative grow ${row ? 'min-h-25 @max-2xl:min-h-30' : 'min-h-48'}`}>
       {scene && onSelectPeriod && <BandLabels scene={scene} selected={period} onSelect={onSelectPeriod} />}
       <div
         role="application"

@@ -39,7 +39,10 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
   const period = periods.find(({ from }) => from === selectedFrom) ?? lastFault ?? periods.at(-1);
 
   return (
-    <div data-diagram="traffic" className="flex min-h-0 flex-1 flex-col gap-1 overflow-y-auto px-2 py-1 @xl:px-5">
+    <div
+      data-diagram="traffic"
+      className="flex min-h-0 flex-1 flex-col gap-1 overflow-y-auto px-2 py-1 max-sm:gap-0 max-sm:py-0 @xl:px-5"
+    >
       <div className="flex shrink-0 items-center gap-x-2 @xl:gap-x-6">
         <div className="min-w-0 flex-1 space-y-1.5 @xl:space-y-3">
           <h2 data-part="headline" className="text-xs font-semibold @max-xl:min-h-8 @xl:text-lg">
