@@ -251,6 +251,12 @@ it('keeps as many steps in each chapter as released addresses name', () => {
   expect(CHAPTERS.filter(({ name }, i) => lessonNamed(name).steps.length < (released[i] ?? 0))).toEqual([]);
 });
 
+it.each(CHAPTERS)('chapter $number has no prompt of 40 words or more', ({ name }) => {
+  const prompts = lessonNamed(name).steps.flatMap(({ ask, task }) => ask?.question ?? task?.prompt ?? []);
+  expect(prompts).not.toEqual([]);
+  expect(prompts.filter((prompt) => prompt.split(/\s+/).length >= 40)).toEqual([]);
+});
+
 it('does not speak of strict quorums or dots in the chapters that come before them', () => {
   const textOf = (name: ChapterName) => {
     const { steps, takeaway } = lessonNamed(name);
