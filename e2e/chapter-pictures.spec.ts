@@ -55,14 +55,15 @@ test('keys change owner while a token moves, and chapter 4 continues with that r
   await expect.poll(() => nodeLooks(page)).toEqual(looks);
 });
 
-test('a node’s bar keeps its length when another node joins', { tag: '@nightly' }, async ({ page }) => {
+test('a node’s bar keeps its length when another node leaves', { tag: '@nightly' }, async ({ page }) => {
   const bar = page.locator('[data-card=oslo] [data-keys]');
   const filled = () => bar.evaluate((element) => element.style.width);
-  await page.goto('/#chapter=3/2');
+  await page.goto('/#chapter=3/3');
   const before = await filled();
 
-  await predict(page, '3/2', 'Add paris');
-  await expect(page.getByText(/of 100 keys moved/)).toBeVisible();
+  await button(page, 'Choose cairo').click();
+  await button(page, 'Show the result').click();
+  await expect(page.getByText(/keys moved, all to the next token/)).toBeVisible();
   expect(await filled()).toBe(before);
 });
 
@@ -180,6 +181,7 @@ test('the version graph grows by one answer, and a retry resumes at the failed w
 test('an unanswered question’s picture lacks the tag or value that would answer it', async ({ page }) => {
   for (const [step, shown, answer] of [
     ['1/4', 'down', 'price = 10'],
+    ['3/2', 'rome', 'overloaded'],
     ['6/5', 'Alice', 'conflict'],
     ['7/4', 'pen, cup', 'stale'],
     ['8/5', 'D4', 'sibling'],
