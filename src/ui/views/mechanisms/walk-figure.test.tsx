@@ -148,6 +148,11 @@ it('says that the walk skips a node across a partition', async () => {
   expect(texts('[data-note=n2]')).toEqual(['fallback']);
 });
 
+it('counts the tokens in the middle of a ring without a key', async () => {
+  await mountLesson('adding-and-removing-nodes', 1);
+  await expect.poll(() => texts('[data-figure=ring] svg text')).toContain('64 virtual nodes');
+});
+
 it('names all 20 tokens of the demo on a laptop', async () => {
   await mountLesson('demo', 0);
   await expect.poll(() => texts('[data-bead] text')).toHaveLength(20);

@@ -1,14 +1,17 @@
 // Draws the whole hash ring of the Overview's figure, with the key's walk on it. Pointing at a bead marks its node.
 import { type PointerEvent, useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { useUiStore } from '../../state/ui-store';
 import type { FigureRoom } from '../common/figure-frame';
 import { usePointedNode } from '../common/pointed-node';
 import { WalkMarks } from '../ring/band/walk-marks';
 import { insetBox } from '../ring/geometry/label-placement';
 import { pointAtAngle } from '../ring/geometry/ring-geometry';
+import { CENTRED } from '../ring/geometry/text-fit';
+import { layOutBeads } from '../walk/bead-ring';
 import { ticksBeside } from '../walk/beads';
-import { layOutWalk, type WalkLayout } from '../walk/walk-layout';
+import { type WalkLayout, withLabels } from '../walk/walk-layout';
 import type { PlacementModel } from './use-placement';
 
 /** How far labels may reach into the frame's padding, in units of the font size. */
@@ -16,6 +19,7 @@ const OVERHANG_EM = { x: 0.9, y: 0.4 };
 /** How far a tick reaches to each side of the ring, in px. */
 const TICK_PX = { plain: 3.5, marked: 8 };
 const HALO_PX = 2;
+const MIN_RADIUS_FOR_TEXT_EM = 6.5;
 
 export function WalkRing({ model, width, height, fontPx }: FigureRoom & { readonly model: PlacementModel }) {
   const { ring, showsOwners, placement } = model;
@@ -26,7 +30,7 @@ export function WalkRing({ model, width, height, fontPx }: FigureRoom & { readon
 
   const { layout, ticks, plainTicks } = useMemo(() => {
     const bounds = insetBox({ x: 0, y: 0, width, height }, -OVERHANG_EM.x * fontPx, -OVERHANG_EM.y * fontPx);
-    const layout = layOutWalk(model, { bounds, fontPx });
+    const layout = withLabels(layOutBeads(model, { bounds, fontPx }));
     const ticks = model.hasOnlyWalk ? [] : ticksBeside(model.ring.tokens, layout);
     return { layout, ticks, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
   }, [model, width, height, fontPx]);
@@ -58,6 +62,11 @@ export function WalkRing({ model, width, height, fontPx }: FigureRoom & { readon
       <WalkMarks layout={layout}>
         <path data-part="token" d={plainTicks} stroke="var(--field-line)" />
       </WalkMarks>
+      {placement === undefined && radius >= MIN_RADIUS_FOR_TEXT_EM * fontPx && (
+        <text {...centre} {...CENTRED} fontSize={fontPx} fill="var(--ink-2)">
+          {countOf(ring.tokens.length, model.noun)}
+        </text>
+      )}
       {marked !== undefined && (
         <g data-tokens-of={marked} fill="none" stroke="var(--ink)" strokeWidth="2.5" pointerEvents="none">
           <path d={ticksPath(layout, ownedBy(marked, ticks), TICK_PX.marked)} />

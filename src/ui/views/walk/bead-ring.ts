@@ -36,6 +36,8 @@ export interface WalkRoom {
 }
 
 export interface RingOfBeads extends Omit<Beads, 'beads'> {
+  readonly model: WalkModel;
+  readonly room: WalkRoom;
   readonly centre: Point;
   readonly radius: number;
   /** The size of the names. */
@@ -81,7 +83,7 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
     .filter(({ step }) => step !== undefined || !model.hasOnlyWalk)
     .map((bead) => ({ ...bead, label: beadLabel(model, size, bead) }));
   const halfWidth = size.beadHeight / 2 + (placed.lens ? LENS_PADDING_PX : 0);
-  return { ...size, ...placed, beads, halfWidth, zero: coversZero(placed) ? undefined : model.zero };
+  return { ...size, ...placed, model, room, beads, halfWidth, zero: coversZero(placed) ? undefined : model.zero };
 }
 
 const coversZero = ({ lens }: Beads): boolean => lens !== undefined && (lens.start < 0 || lens.end > TURN);

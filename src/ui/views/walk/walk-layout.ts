@@ -1,5 +1,5 @@
-// Lays out the hash ring with a key's walk: its beads, and the words beside them. Ordinals stand outside the ring and
-// notes inside, so that the two do not read as one phrase.
+// Completes a ring of beads with the words beside them. Ordinals stand outside the ring and notes inside, so that the
+// two do not read as one phrase. The start-up scripts do not include this file.
 import { truncateMiddle } from '../../../base/text/truncate';
 import { type Label, NODE_LOOKS, type PlacedLabel, placeLabel } from '../ring/geometry/label';
 import {
@@ -16,7 +16,7 @@ import {
 import { interpolatePoint, type Point, pointAtAngle } from '../ring/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../ring/geometry/text-fit';
 import { ordinal } from '../ring/geometry/token-text';
-import { layOutBeads, type RingOfBeads, type WalkModel, type WalkRoom } from './bead-ring';
+import type { RingOfBeads, WalkModel, WalkRoom } from './bead-ring';
 import type { Bead } from './beads';
 
 export interface WalkLayout extends RingOfBeads {
@@ -33,9 +33,8 @@ const CORNER_PX = 2;
 const inside = (gaps: readonly number[]) => gaps.map((gap) => -gap);
 
 /** Places the labels in the order of their importance. One that has no room is left out. */
-export function layOutWalk(model: WalkModel, room: WalkRoom): WalkLayout {
-  const ring = layOutBeads(model, room);
-  const { centre, radius, halfWidth, beads, keyAngle } = ring;
+export function withLabels(ring: RingOfBeads): WalkLayout {
+  const { model, room, centre, radius, halfWidth, beads, keyAngle } = ring;
   const band = { centre, inner: radius - halfWidth, outer: radius + halfWidth };
   // A round bead leaves the corners of its box free.
   const taken = beads.map(({ label: { box } }) => insetBox(box, CORNER_PX, CORNER_PX));

@@ -6,9 +6,10 @@ import { defaultSettings } from '../../../lab/settings/validate-settings';
 import { layoutProblems } from '../picture/testing/layout-problems';
 import { centreOf } from '../ring/geometry/label-placement';
 import { angleOf, distance, TURN } from '../ring/geometry/ring-geometry';
+import { layOutBeads } from './bead-ring';
 import { ticksBeside } from './beads';
 import { walkOf } from './walk';
-import { layOutWalk } from './walk-layout';
+import { withLabels } from './walk-layout';
 
 type Config = Parameters<typeof defaultSettings>[0];
 
@@ -25,7 +26,7 @@ function drawingOf(config: Config, key: string, { fallbackCount = 0, room = LAPT
   const walk = walkOf(ring, token, { replicas, fallbacks, isPerDatacenter: replicasPerDc !== undefined });
 
   const model = { ring, walk, keyNames: [`hash(${key})`, 'key'], down: replicas.slice(0, fallbackCount), zero: '0°' };
-  const layout = layOutWalk(model, { bounds: { x: 0, y: 0, ...room }, fontPx: room.fontPx });
+  const layout = withLabels(layOutBeads(model, { bounds: { x: 0, y: 0, ...room }, fontPx: room.fontPx }));
   const texts = layout.labels.map(({ lines }) => lines[0]?.text);
   return { ring, walk, layout, texts, order: [...replicas, ...fallbacks] };
 }

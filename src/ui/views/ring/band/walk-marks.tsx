@@ -2,7 +2,8 @@
 import type { ReactNode } from 'react';
 import { Arrow } from '../../picture/picture';
 import { pathThrough } from '../../picture/picture-layout';
-import type { WalkLayout } from '../../walk/walk-layout';
+import type { RingOfBeads } from '../../walk/bead-ring';
+import { type WalkLayout, withLabels } from '../../walk/walk-layout';
 import { arcPath } from '../geometry/band-path';
 import { type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { LabelMarks } from '../labels/label-marks';
@@ -92,7 +93,7 @@ function lensPath({ radius, halfWidth, spacing, beads }: WalkLayout, { start, en
 const BEAM_POINTS = 24;
 
 interface MagnifiedWalkProps {
-  readonly layout: WalkLayout;
+  readonly layout: RingOfBeads;
   /** The inner radius of the enlarged ring's band. */
   readonly bandRadius: number;
 }
@@ -124,7 +125,7 @@ export function MagnifiedWalk({ layout, bandRadius }: MagnifiedWalkProps) {
   return (
     <g data-magnified-walk="">
       <path d={`${pathThrough(points)}Z`} fill="var(--accent)" opacity="0.1" />
-      <WalkMarks layout={layout} />
+      <WalkMarks layout={withLabels(layout)} />
     </g>
   );
 }

@@ -3,6 +3,7 @@ import { mean } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
+import { withLabels } from '../../walk/walk-layout';
 import type { Network } from '../cards/use-network';
 import { boxesOnRoute } from '../clients/request-curve';
 import type { PlacedClient } from '../clients/use-placed-clients';
@@ -82,7 +83,8 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
 function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
   const { stage, layout } = frame;
-  const { beads = [], labels = [] } = scene.selectedKey?.magnified ?? {};
+  const walk = scene.selectedKey?.magnified && withLabels(scene.selectedKey.magnified);
+  const { beads = [], labels = [] } = walk ?? {};
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
 

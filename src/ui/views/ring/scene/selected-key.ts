@@ -3,8 +3,8 @@ import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { shortKey } from '../../../../trace/text/short-value';
 import { nodeColour } from '../../../format/node-colours';
+import { layOutBeads, type RingOfBeads } from '../../walk/bead-ring';
 import { type Walk, walkOf } from '../../walk/walk';
-import { layOutWalk, type WalkLayout } from '../../walk/walk-layout';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
 import { colouredLook, NODE_LOOKS } from '../geometry/label';
 import { boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
@@ -26,7 +26,7 @@ export interface KeyPlacement {
   /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
   readonly marks: KeyMarks<MarkedStop & WalkStop> | undefined;
   /** Set if the walk is magnified. `marks` then has no badges. */
-  readonly magnified?: WalkLayout | undefined;
+  readonly magnified?: RingOfBeads | undefined;
   /** The tokens that the walk passes without stopping. */
   readonly skipped?: readonly bigint[];
   readonly replicas: { readonly home: readonly NodeId[]; readonly fallbacks: readonly NodeId[] };
@@ -105,7 +105,7 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
 }
 
 /** Lays out the walk as in the Overview's figure, inside a ring that the user has enlarged. */
-function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, walk: Walk): WalkLayout | undefined {
+function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, walk: Walk): RingOfBeads | undefined {
   const { mode, layout, isStudied, ring, indexOf } = frame;
   if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
   if (layout.inner < MIN_RADIUS_FOR_WALK_PX) return undefined;
@@ -119,7 +119,7 @@ function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, w
   };
   const diameter = 2 * (layout.inner - DOT_INSET_PX);
   const bounds = boxAround(layout.centre, diameter, diameter);
-  const magnified = layOutWalk(model, { bounds, fontPx: ringFontPx(frame), isInsideBand: true });
+  const magnified = layOutBeads(model, { bounds, fontPx: ringFontPx(frame), isInsideBand: true });
   return magnified.beads.length > 0 ? magnified : undefined;
 }
 
