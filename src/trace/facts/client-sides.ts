@@ -2,12 +2,16 @@
 
 import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
-import type { TraceLog } from '../log/trace-log';
 import type { FactView } from '../views/views';
 import { isResponsive } from './faults';
 import type { Sides } from './partition';
 
-type History = Pick<TraceLog, 'indexAfter' | 'eventAt' | 'copyAtIndex'>;
+/** The part of the trace's log that finds an earlier view. */
+interface History {
+  indexAfter(time: number): number;
+  eventAt(index: number): LabEvent | undefined;
+  copyAtIndex(count: number): FactView;
+}
 
 /** Returns the view just after the cut at time `since` that completed a partition. */
 export function viewAtPartition(trace: History, sides: Sides, since: number): FactView {
