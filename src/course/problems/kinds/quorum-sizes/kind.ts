@@ -59,7 +59,7 @@ function pose({ n, quorum }: Numbers, { asks }: Choices, whose: 'your' | 'the' =
   return {
     question: `N = ${n} and ${quorum.name} = ${quorum.size}. ${question}`,
     rules: [
-      'Only the key’s N replicas count towards a quorum. A read needs R responses, and a write needs W.',
+      'A read needs responses from R of the key’s N replicas, and a write from W.',
       ...(asks('least') && conventions.length > 0 ? [conventions.join(' ')] : []),
     ],
     figure: { kind: 'replicas', count: n, r, w },
