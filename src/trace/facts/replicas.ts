@@ -3,7 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { Dot, Settings } from '../events/event';
-import type { FactView, HintView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
+import type { ClusterView, FactView, HintView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
 import { isGone } from './faults';
 
 export interface KeyState {
@@ -227,3 +227,7 @@ function withoutAncestors(versions: readonly VersionNode[]): readonly VersionNod
 /** Whether the replica's response arrived before the client got its own. */
 export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
   state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;
+
+/** Whether a node started with keys that its events do not list. */
+export const hasUnreportedKeys = ({ nodes, storage }: ClusterView): boolean =>
+  [...nodes.values()].some(({ node, hasMoreKeys }) => hasMoreKeys || storage.get(node)?.imported !== undefined);

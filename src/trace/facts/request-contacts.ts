@@ -5,6 +5,7 @@ import type { MessageId, NodeId, RequestId } from '../../base/ids';
 import type { EventOf, LabEvent, LinkSettings, Settings } from '../events/event';
 import type { FactView, Rejection } from '../views/views';
 import { isCut, isDown, isResponsive } from './faults';
+import { rejectionOf } from './rejection';
 
 /** `suspected`: it was believed to be down, although reachable. `dropped` and `delayed`: the user did that to a message. */
 export type Hindrance =
@@ -42,12 +43,6 @@ export const isRequestMessage = (type: string): boolean =>
 
 /** Messages that only say that the work goes on. */
 const isInterim = (type: string): boolean => type === 'AcceptWrite' || type === 'ExtendTimeout';
-
-/** The events keep older names, which are part of the trace hash. */
-export function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
-  if (event.kind === 'ReplicaRefused') return event.because === 'no-hint' ? 'hint-limit' : event.because;
-  return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
-}
 
 /** Whether the link can lose a message, or take half of the time that a coordinator waits for a round trip. */
 export const isUnreliable = ({ loss, latency }: LinkSettings, { replicaTimeoutMs }: Settings): boolean =>

@@ -1,10 +1,9 @@
 // One sentence about a key. It takes the caption's place when the user chooses another key than the caption is about.
 import { joinWithAnd } from '../../base/text/format-list';
-import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
+import { hasUnreportedKeys, hasUntracedLoad, keyStateOf } from '../facts/replicas';
 import { shortKey } from '../text/short-value';
 import { isGeneratedKey } from '../views/load-views';
 import type { ClusterView } from '../views/views';
-import { hasUnreportedKeys } from './replica-differences';
 
 const MAX_NAMED_SIBLINGS = 3;
 

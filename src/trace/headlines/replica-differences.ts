@@ -1,9 +1,10 @@
 // What the replicas' Merkle trees would show, as far as the trace tells: how many keys differ, and what delays their repair.
+
 import type { NodeId } from '../../base/ids';
 import { isCutEitherWay, isDown, isResponsive } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { type Sides, sidesOf } from '../facts/partition';
-import { awaitsWrite, keyStateOf, replicaStatus } from '../facts/replicas';
+import { awaitsWrite, hasUnreportedKeys, keyStateOf, replicaStatus } from '../facts/replicas';
 import { MAX_KEYS } from '../projections/versions';
 import type { ClusterView, HolderView, KeyView } from '../views/views';
 
@@ -79,10 +80,6 @@ export function roundObstacle(view: ClusterView, pair: Pair): RepairObstacle | u
   if (node !== undefined) return { kind: isDown(view, node) ? 'down' : 'paused', node };
   return isCutEitherWay(view, ...pair) ? { kind: 'cut' } : undefined;
 }
-
-/** Whether a node started with keys that its events do not list. */
-export const hasUnreportedKeys = ({ nodes, storage }: ClusterView): boolean =>
-  [...nodes.values()].some(({ node, hasMoreKeys }) => hasMoreKeys || storage.get(node)?.imported !== undefined);
 
 /** A key's view is replaced when it changes, so only the changed keys are compared again. */
 const compared = new WeakMap<KeyView, { readonly ringVersion: number; readonly pairs: readonly Pair[] }>();

@@ -7,7 +7,7 @@ import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import { isOverwrite } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
-import { rejectionOf } from '../facts/request-contacts';
+import { rejectionOf } from '../facts/rejection';
 import { isBeyondReach } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
 import type { ClientEntry, ClusterView, ReplicaView, RequestView } from '../views/views';

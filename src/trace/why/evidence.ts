@@ -6,12 +6,12 @@ import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } fro
 import { changesFaults, isCut } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
+import { rejectionOf } from '../facts/rejection';
 import { keyStateOf, responseStatus } from '../facts/replicas';
 import {
   isRequestMessage,
   linksBetween,
   RequestContacts,
-  rejectionOf,
   stopOf,
   USUAL_DISK_MS,
   USUAL_LINK_MS,

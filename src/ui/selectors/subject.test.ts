@@ -10,7 +10,8 @@ import { create, replay } from '../../lab/node-lab';
 import { beatsOf } from '../../trace/story/story';
 import type { ClusterView } from '../../trace/views/views';
 import { storageSubject } from '../views/storage/storage-model';
-import { gossipSender, gossipSubject, latestRepair, storageNode } from './subject';
+import { gossipSender, gossipSubject } from './gossip-subject';
+import { latestRepair, storageNode } from './subject';
 
 const stateOf = ({ config: settings }: ObservableLab, view: ClusterView, at: number) => ({
   view,

@@ -3,11 +3,9 @@
 import type { NodeId } from '../../base/ids';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Settings } from '../../trace/events/event';
-import { type Focus, type GossipState, resolveFocus } from '../../trace/headlines/gossip-focus';
-import { gossipHeadline } from '../../trace/headlines/gossip-headline';
 import type { TracedRead } from '../../trace/headlines/read-steps';
 import { clientKeyOfRecord } from '../../trace/headlines/record-text';
-import type { Beat, RoundSubject } from '../../trace/story/beat';
+import type { RoundSubject } from '../../trace/story/beat';
 import { cutsBySender } from '../../trace/views/cut-matrix';
 import type { ClusterView, MerkleRoundView } from '../../trace/views/views';
 
@@ -16,26 +14,6 @@ export interface Selected {
   /** The node from whose point of view `node` is shown. */
   readonly peer?: NodeId | undefined;
   readonly key?: string | undefined;
-}
-
-/** Returns the node whose heartbeat the Gossip view follows, and its observer. Undefined for an empty cluster. */
-export function gossipSubject(state: GossipState, { node, peer }: Selected, caption?: Beat): Focus | undefined {
-  if (node !== undefined && state.nodes.includes(node)) return resolveFocus(state, node, peer);
-
-  const { statement } = caption?.topic === 'failure-detection' ? caption : {};
-  const focus =
-    statement && 'of' in statement ? resolveFocus(state, statement.of, caption?.nodes[0]) : resolveFocus(state);
-  // An isolated observer becomes the subject of the headline, and so of the picture.
-  const subject = focus && gossipHeadline(state, focus).subject;
-  return subject === focus?.subject ? focus : resolveFocus(state, subject);
-}
-
-/** Returns the only node whose routine gossip is drawn: the caption's, or else the selected one if it is running. */
-export function gossipSender({ nodes }: ClusterView, { node }: Selected, caption?: Beat): NodeId | undefined {
-  if (caption?.subject?.view === 'gossip') return caption.subject.sender;
-
-  const { state, paused } = (node && nodes.get(node)) ?? {};
-  return state === 'live' && !paused && caption?.topic !== 'failure-detection' ? node : undefined;
 }
 
 /** Returns the node's last storage read, but only if it served a client's get and nothing was written since. */

@@ -2,7 +2,7 @@
 import type { DiagramPart } from '../../../course/parts';
 import { type Focus, type GossipState, gossipingNodes } from '../../../trace/headlines/gossip-focus';
 import { type GossipHeadline, gossipHeadline } from '../../../trace/headlines/gossip-headline';
-import { gossipSender, gossipSubject } from '../../selectors/subject';
+import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
 import { lastRoundIndex, type Round, recentRounds, roundsOf, roundToShow } from './gossip-rounds';

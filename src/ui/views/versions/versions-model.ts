@@ -3,8 +3,7 @@
 import type { LabTime } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
-import { hasUntracedLoad } from '../../../trace/facts/replicas';
-import { hasUnreportedKeys } from '../../../trace/headlines/replica-differences';
+import { hasUnreportedKeys, hasUntracedLoad } from '../../../trace/facts/replicas';
 import { KEY } from '../../../trace/headlines/versions-headline';
 import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import type { Moment } from '../common/moment';

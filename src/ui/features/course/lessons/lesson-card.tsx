@@ -83,7 +83,7 @@ export function LessonCard({ lesson, menu }: LessonCardProps) {
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 max-sm:not-low:scroll-pb-16 overflow-auto px-4 pt-3 low:pt-2 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 max-[599px]:scroll-pb-16 overflow-auto px-4 pt-3 low:pt-2 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
       {menu && <h1 className="sr-only">Ringside</h1>}
       <header className="flex items-center gap-x-3">

@@ -1,5 +1,4 @@
 // What a tile shows of the selected key: the names of its versions if it is large, and otherwise their colours.
-import { sum } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import type { KeyState } from '../../../../trace/facts/replicas';
 import { versionColourIndex } from '../../../format/version-colours';
@@ -66,7 +65,7 @@ function wordsThatFit(labels: readonly string[], isStale: boolean, { width, font
   const stale = isStale ? [{ text: 'stale' }] : [];
   const widthOf = (words: readonly TileWord[]) =>
     smallTextEm(fontPx) *
-      sum(words, ({ text, colour }) => textEm(text) + (colour === undefined ? 0 : FRAME_EM.version)) +
+      words.reduce((sum, { text, colour }) => sum + textEm(text) + (colour === undefined ? 0 : FRAME_EM.version), 0) +
     (words.length - 1) * FRAME_EM.gap;
 
   const forms = [
