@@ -26,8 +26,9 @@ export function viewAtPartition(trace: History, sides: Sides, since: number): Fa
 }
 
 /**
- * Returns the index of a client's side. A partition finds a client beside its last entry node, but separates the two
- * clients of `pair` if two sides have W running nodes. Afterwards, only a client's own request moves it.
+ * Returns the index of a client's side. A partition finds a client beside its last entry node. But if two sides have W
+ * running nodes, the clients of `pair` take the first and the last of them, which keeps their order in the picture.
+ * Afterwards, only a client's own request moves it.
  */
 export function sideOfClient(client: string, pair: readonly string[], sides: Sides, start: FactView, now: FactView) {
   const sideOf = (node: NodeId | undefined) => sides.findIndex((side) => node !== undefined && side.includes(node));
@@ -42,8 +43,12 @@ export function sideOfClient(client: string, pair: readonly string[], sides: Sid
   if (able.length < 2 || pair.length < 2 || !pair.includes(client))
     return sideAtStart(client) >= 0 ? sideAtStart(client) : (able[0] ?? 0);
 
-  const ableSide = (own: number, taken: number) => [own, ...able].find((i) => able.includes(i) && i !== taken) ?? 0;
-  const [first = -1, second = -1] = pair.map(sideAtStart);
-  const ofFirst = ableSide(first, able.includes(first) ? -1 : second);
-  return client === pair[0] ? ofFirst : ableSide(second, ofFirst);
+  // A client that waits for a response stays with its entry node, and the other takes another side.
+  const [first = -1, second = -1] = pair.map((name) => {
+    const { request } = start.requests.entries.get(name) ?? {};
+    return request && start.requests.recent.get(request)?.outcome === 'running' ? sideAtStart(name) : -1;
+  });
+  const ofFirst = first >= 0 ? first : (able.find((side) => side !== second) ?? 0);
+  const ofSecond = second >= 0 ? second : (able.findLast((side) => side !== ofFirst) ?? 0);
+  return client === pair[0] ? ofFirst : ofSecond;
 }

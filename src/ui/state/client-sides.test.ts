@@ -20,13 +20,21 @@ async function labWithPut(via: string) {
   return { lab, sides };
 }
 
-it.each([
-  ['n1', ['A', 'B']],
-  ['n4', ['B', 'A']],
-])('a partition leaves the first client beside %s, and puts the second on the other side', async (via, expected) => {
+it.each(['n1', 'n4'])('a partition separates two clients of %s, in their order', async (via) => {
   const { lab, sides } = await labWithPut(via);
   await lab.partition([SIDE_A]);
-  expect(sides()).toEqual(expected);
+  expect(sides()).toEqual(['A', 'B']);
+});
+
+it('leaves a client that waits for a response with its entry node', async () => {
+  const { lab, sides } = await labWithPut('n1');
+  await lab.pause();
+  const read = lab.client('laptop').get(KEY, { via: 'n2' });
+  await lab.runFor(1);
+  await lab.partition([SIDE_A]);
+  await lab.runFor(1000);
+  await read;
+  expect(sides()).toEqual(['B', 'A']);
 });
 
 it('does not separate the clients if only one side has W running nodes', async () => {

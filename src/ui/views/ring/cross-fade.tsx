@@ -6,9 +6,10 @@ interface CrossFadeProps extends HTMLAttributes<HTMLDivElement> {
   readonly arrangement: string;
 }
 
-const FADE_MS = 320;
+/** The old picture is gone before the new one appears, because cards that move a little would have double text. */
+const FADE_MS = { out: 130, in: 240 };
 
-/** Covers the new picture with a still copy of the old one, which fades out. Only a class sees the DOM before an update. */
+/** Covers the new picture with a still copy of the old one, and fades both. Only a class sees the DOM before an update. */
 export class CrossFade extends Component<CrossFadeProps> {
   readonly #picture = createRef<HTMLDivElement>();
   #still: HTMLElement | undefined;
@@ -25,7 +26,10 @@ export class CrossFade extends Component<CrossFadeProps> {
     this.#still?.remove();
     this.#still = still;
     this.#picture.current?.after(still);
-    still.animate({ opacity: [1, 0] }, { duration: FADE_MS, easing: 'ease-out' }).onfinish = () => still.remove();
+    const duration = FADE_MS.out + FADE_MS.in;
+    const offset = [0, FADE_MS.out / duration, 1];
+    still.firstElementChild?.animate({ opacity: [1, 0, 0], offset }, duration);
+    still.animate({ opacity: [1, 1, 0], offset }, duration).onfinish = () => still.remove();
   }
 
   override componentWillUnmount(): void {
@@ -40,13 +44,14 @@ export class CrossFade extends Component<CrossFadeProps> {
 
 /** The copy takes no input and has no names, so that nothing finds it in place of the picture. Exports leave it out. */
 function stillOf(picture: HTMLElement): HTMLElement {
-  const still = picture.cloneNode(true) as HTMLElement;
-  for (const element of [still, ...still.querySelectorAll('*')])
+  const still = document.createElement('div');
+  still.append(picture.cloneNode(true));
+  for (const element of still.querySelectorAll('*'))
     for (const name of element.getAttributeNames())
       if (/^(data-|aria-|id$|title$)/.test(name)) element.removeAttribute(name);
 
   Object.assign(still, { inert: true, ariaHidden: 'true' });
   Object.assign(still.dataset, { fading: '', controls: '' });
-  still.classList.add('pointer-events-none', 'z-3', 'bg-stage', '**:animate-none!');
+  still.className = 'pointer-events-none absolute inset-0 z-3 bg-stage **:animate-none!';
   return still;
 }
