@@ -70,7 +70,12 @@ export function usePlacedClients(
       from === client?.node ? a : to === client?.node ? b : [],
     );
     const pill = { ...surroundings, name, target, linkEnds, wantsArrow: isGuided || i === 0 };
-    return { pill, client, forms: formsOf(false), namingForms: client && pill.wantsArrow ? formsOf(true) : undefined };
+    return {
+      pill,
+      client,
+      forms: formsOf(false),
+      namingForms: client && isOnSide && pill.wantsArrow ? formsOf(true) : undefined,
+    };
   });
 
   const drawn = [...network.nodes, ...headings, ...(scene.selectedKey?.marks?.badges ?? [])].map(({ box }) => box);
