@@ -7,7 +7,7 @@ interface CrossFadeProps extends HTMLAttributes<HTMLDivElement> {
 }
 
 /** The old picture is gone before the new one appears, because cards that move a little would have double text. */
-const FADE_MS = { out: 130, in: 240 };
+const FADE_MS = { out: 80, in: 240 };
 
 /** Covers the new picture with a still copy of the old one, and fades both. Only a class sees the DOM before an update. */
 export class CrossFade extends Component<CrossFadeProps> {
@@ -29,7 +29,8 @@ export class CrossFade extends Component<CrossFadeProps> {
     const duration = FADE_MS.out + FADE_MS.in;
     const offset = [0, FADE_MS.out / duration, 1];
     still.firstElementChild?.animate({ opacity: [1, 0, 0], offset }, duration);
-    still.animate({ opacity: [1, 1, 0], offset }, duration).onfinish = () => still.remove();
+    still.animate({ opacity: [1, 1, 0], offset, easing: ['linear', 'ease-out'] }, duration).onfinish = () =>
+      still.remove();
   }
 
   override componentWillUnmount(): void {

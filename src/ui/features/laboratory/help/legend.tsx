@@ -58,7 +58,10 @@ const CARDS: readonly (readonly [meaning: string, look: Partial<CardContent>])[]
     { keeps: 'hint', heading: [{ text: 'for n3', tone: 'hint' }], rows: [[sampleValue('ink', 1, 'hint')]] },
   ],
   ['A node that is down. Its disk keeps its data.', { state: 'dead' }],
-  ['A suspected node. Each filled dot is a peer’s confirmation.', { suspicion: 'suspected', confirmed: 1, needed: 2 }],
+  [
+    'In a lesson, a suspected node. Each filled dot is a peer’s confirmation.',
+    { suspicion: 'suspected', confirmed: 1, needed: 2 },
+  ],
 ];
 
 const MESSAGES: readonly (readonly [meaning: string, kind: MessageKind | 'lost'])[] = [
