@@ -1,4 +1,4 @@
-// Import rules, checked by `npm run imports`. scripts/import-table.test.ts shows that each rule can fail.
+// Import rules, checked by `npm run imports`. scripts/lint/import-table.test.ts shows that each rule can fail.
 import { fileURLToPath } from 'node:url';
 
 const ENGINE = ['base', 'protocol', 'storage', 'sandbox', 'cluster', 'trace', 'checks'];

@@ -1,6 +1,6 @@
 // End-to-end tests: the built page, served as `npm start` serves it, in a real Chromium.
 import { defineConfig } from '@playwright/test';
-import { pageLaunchOptions } from './scripts/find-browser.mjs';
+import { pageLaunchOptions } from './scripts/browsers/find-browser.mjs';
 
 export default defineConfig({
   testDir: 'e2e',

@@ -1,10 +1,10 @@
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { moduleId, pageChunks, STARTUP, WORKER_STARTUP } from './scripts/vite/chunks.ts';
-import { retryableImports } from './scripts/vite/retryable-imports.ts';
-import { serviceWorker } from './scripts/vite/service-worker.ts';
-import { zodWithoutJsonSchema } from './scripts/vite/zod-without-json-schema.ts';
+import { moduleId, pageChunks, STARTUP, WORKER_STARTUP } from './scripts/build/vite/chunks.ts';
+import { retryableImports } from './scripts/build/vite/retryable-imports.ts';
+import { serviceWorker } from './scripts/build/vite/service-worker.ts';
+import { zodWithoutJsonSchema } from './scripts/build/vite/zod-without-json-schema.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle) => Object.values(bundle).filter((file) => file.type === 'chunk');
 
@@ -39,7 +39,7 @@ const resourceHints: Plugin = {
 
 const prebuiltQuickJs = {
   find: /^@jitl\/quickjs-singlefile-mjs-release-sync$/,
-  replacement: moduleId('scripts/vite/quickjs-variant.ts'),
+  replacement: moduleId('scripts/build/vite/quickjs-variant.ts'),
 };
 
 export default defineConfig(({ command }) => ({

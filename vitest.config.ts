@@ -3,9 +3,9 @@ import tailwindcss from '@tailwindcss/vite';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { findBrowserOfKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
+import { pageLaunchOptions } from './scripts/browsers/find-browser.mjs';
 import { plainProvider } from './scripts/browsers/plain-provider.mjs';
-import { pageLaunchOptions } from './scripts/find-browser.mjs';
-import { browserBundles, RESETTABLE_STORES } from './scripts/test/browser-bundles.mjs';
+import { browserBundles, RESETTABLE_STORES } from './scripts/test/browser-plugin.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
 import { TAG_FILTERS } from './scripts/test/stages.mjs';
 
@@ -38,7 +38,7 @@ const QUOTA_TEST = 'src/storage/indexeddb/quota.browser.test.ts';
 const PAGE_BROWSER = pageLaunchOptions();
 
 /** Runs as a separate project because packing and installing is slow. */
-const PACKAGE_TEST = 'scripts/package.test.ts';
+const PACKAGE_TEST = 'scripts/suites/package.test.ts';
 
 /** Vitest loads a file and its imports even if the tag filter skips all of its tests. */
 function filesSkippedByTag(): string[] {
@@ -169,9 +169,9 @@ export default defineConfig({
       nodeProject('node', 'sample', ['src/**/*.test.ts', 'scripts/**/*.test.ts', 'examples/*.test.ts']),
       nodeProject('sweep', 'whole', ['src/**/*.sweep.test.ts']),
       { test: { name: 'package', environment: 'node', include: [PACKAGE_TEST], ...COMMON } },
-      { test: { name: 'commands', environment: 'node', include: ['scripts/commands/*.smoke.ts'], ...COMMON } },
-      { test: { name: 'orca', environment: 'node', include: ['scripts/orca/*.smoke.ts'], ...COMMON } },
-      { test: { name: 'wine', environment: 'node', include: ['scripts/wine/*.smoke.ts'], ...COMMON } },
+      { test: { name: 'commands', environment: 'node', include: ['scripts/suites/commands/*.smoke.ts'], ...COMMON } },
+      { test: { name: 'orca', environment: 'node', include: ['scripts/suites/orca/*.smoke.ts'], ...COMMON } },
+      { test: { name: 'wine', environment: 'node', include: ['scripts/suites/wine/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
         include: ['src/**/*.browser.test.ts'],
         exclude: ['src/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile

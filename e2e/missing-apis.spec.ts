@@ -1,7 +1,7 @@
 // Browser APIs that are missing over plain http or in older browsers.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { pageLaunchOptions } from '../scripts/find-browser.mjs';
+import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { serveWithWorkerPrelude } from './support/broken-browser';
 import { client, inPage, liveNodes } from './support/lab-page';
 import { expect, ownOrigins, test } from './support/test';

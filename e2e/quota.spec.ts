@@ -1,8 +1,8 @@
 // When the storage quota is exhausted, Chromium rejects transactions and the engine is read-only until space is
 // available. Chromium honours a quota override only if it is set before storage is first used.
 import type { Page } from '@playwright/test';
-import { Harness } from '../scripts/torture/harness';
-import type { FillSpec, RemoteEngine } from '../scripts/torture/page/remote-engine';
+import { Harness } from '../scripts/suites/torture/harness';
+import type { FillSpec, RemoteEngine } from '../scripts/suites/torture/page/remote-engine';
 import { expect, ownOrigins, test } from './support/test';
 
 test.use({ ownPage: true });

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { execaSync } from 'execa';
-import { browserLaunchOptions, pageLaunchOptions } from '../scripts/find-browser.mjs';
+import { browserLaunchOptions, pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { replay } from '../src/lab/node-lab';
 import { parseRun } from '../src/lab/runs/run-file';

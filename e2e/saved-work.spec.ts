@@ -1,7 +1,7 @@
 // Exercise attempts and solutions survive navigation, a reload and a killed browser.
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
-import { pageLaunchOptions } from '../scripts/find-browser.mjs';
+import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { checkGoalWithSeed } from '../src/course/grading/attempt';
 import { parseResultFile } from '../src/course/grading/result-file';
 import { inPage } from './support/lab-page';

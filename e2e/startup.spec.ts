@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { startupScripts } from '../scripts/bench/startup-scripts';
+import { browserLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { dist } from '../scripts/build.mjs';
-import { browserLaunchOptions } from '../scripts/find-browser.mjs';
 import { inPage, liveNodes, operations, putByHand } from './support/lab-page';
 import { expect, ownOrigins, test } from './support/test';
 

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { completeLicenses } from './build/licenses.mjs';
 import { isMainModule, requirePackages, root } from './install.mjs';
-import { completeLicenses } from './licenses.mjs';
 
 const SOURCES = [
   'index.html',
@@ -12,8 +12,8 @@ const SOURCES = [
   'package-lock.json',
   'tsconfig.json',
   'scripts/build.mjs',
-  'scripts/licenses.mjs',
-  'scripts/vite',
+  'scripts/build/licenses.mjs',
+  'scripts/build/vite',
   'src',
   'public',
   'docs/semantics.md',
@@ -42,7 +42,7 @@ function build() {
   console.log('Building the page (vite build) …');
   const started = new Date();
   const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
-  for (const config of ['vite.config.ts', 'scripts/vite/student.config.ts']) {
+  for (const config of ['vite.config.ts', 'scripts/build/vite/student.config.ts']) {
     const run = spawnSync(process.execPath, [vite, 'build', '--config', config, '--logLevel', 'warn'], {
       cwd: root,
       stdio: ['ignore', 'inherit', 'inherit'],

@@ -2,8 +2,8 @@
 // `node scripts/run.mjs [--modules] FILE.ts [args]`: runs a benchmark as a bundle, because tsx slows code by about a
 // sixth. `--modules` keeps one file per module for profiling, which costs about 5 %.
 import { pathToFileURL } from 'node:url';
+import { keptBundle, temporaryBundle } from './build/program-cache.mjs';
 import { ensureBuild } from './build.mjs';
-import { keptBundle, temporaryBundle } from './bundles.mjs';
 import { requirePackages } from './install.mjs';
 
 requirePackages();
@@ -16,7 +16,7 @@ if (servesPage && !ensureBuild()) process.exit(1);
 
 const packsLibrary = name === 'assign' && args.some((arg) => arg.startsWith('--gradescope'));
 if (packsLibrary) {
-  const { ensureLibrary } = await import('./build-library.mjs');
+  const { ensureLibrary } = await import('./build/library.mjs');
   await ensureLibrary();
 }
 

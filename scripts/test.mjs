@@ -20,7 +20,7 @@ if (!ensurePackages()) {
   console.log(totalsLine({ passed: 0, failed: 1, skipped: 0 }));
   process.exit(1);
 }
-const { ensureBrowser } = await import('./find-browser.mjs');
+const { ensureBrowser } = await import('./browsers/find-browser.mjs');
 const { runStage } = await import('./test/run-stage.mjs');
 
 const hasBrowser = stages.some((stage) => stage.needsBrowser) && ensureBrowser() !== undefined;

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { browserLaunchOptions } from '../../scripts/find-browser.mjs';
+import { browserLaunchOptions } from '../../scripts/browsers/find-browser.mjs';
 
 /** Uses the full Chromium, because the headless shell has no setting that blocks site data. */
 export function launchWithoutStorage(profile: string) {

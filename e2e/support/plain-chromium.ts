@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { browserLaunchOptions } from '../../scripts/find-browser.mjs';
+import { browserLaunchOptions } from '../../scripts/browsers/find-browser.mjs';
 
 type Send = <Result>(method: string, params?: object, sessionId?: string) => Promise<Result>;
 

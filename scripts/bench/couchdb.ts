@@ -7,8 +7,8 @@ import { openDatabase } from '../../src/cli/couchdb-client';
 import { scanDatabase } from '../../src/cli/couchdb-scan';
 import { bundleModule } from '../../src/cli/testing/bundle-module';
 import { listSummary } from '../../src/conflicts/checker/conflict-list';
-import { startCouchDb } from '../databases/couchdb-server';
-import { BUG, FIX } from '../databases/guide';
+import { startCouchDb } from '../suites/databases/couchdb-server';
+import { BUG, FIX } from '../suites/databases/guide';
 
 const count = (value: number) => ({ type: 'string', default: String(value) }) as const;
 const { values } = parseArgs({ options: { documents: count(100_000), conflicts: count(1000), rounds: count(3) } });

@@ -17,7 +17,7 @@ import {
 } from '../../src/course/assignments/testing/simulated-students';
 import { referenceAttempt } from '../../src/course/grading/solvability';
 import { requireTask } from '../../src/course/grading/task';
-import { ensureLibrary } from '../build-library.mjs';
+import { ensureLibrary } from '../build/library.mjs';
 import { root } from '../install.mjs';
 
 const EXERCISES = ['two-truths', 'bring-it-home', 'strict-and-stale', 'keep-writing', 'zombie'];

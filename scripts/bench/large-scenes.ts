@@ -1,6 +1,6 @@
 // The scenarios of `npm run bench:page` for clusters of 1,000 and 10,000 nodes.
 import type { Page } from 'playwright';
-import { createHeapSampler } from '../soak/heaps';
+import { createHeapSampler } from '../suites/soak/heaps';
 import { type Figures, labSeconds, measureSlowestClick, showView, withBenchPage } from './page-scenes';
 import { openPage } from './page-startup';
 

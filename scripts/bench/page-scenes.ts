@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright';
 import type { Stage } from '../../src/base/view-names';
 import { withProfile, withSite } from '../browsers/automation.mjs';
-import { createHeapSampler } from '../soak/heaps';
+import { createHeapSampler } from '../suites/soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';
 
 export type Figures = Readonly<Record<string, number>>;

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { serve } from '../../src/cli/serve.mjs';
-import { browserLaunchOptions } from '../find-browser.mjs';
 import { root } from '../install.mjs';
+import { browserLaunchOptions } from './find-browser.mjs';
 
 /** An init script that defines `__name`. tsx inserts calls to this helper into functions that we pass to the page. */
 export const DEFINE_NAME = 'globalThis.__name = (named) => named';

@@ -3,7 +3,7 @@
 
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { findBrowser, isBrowser, pathCandidates } from '../find-browser.mjs';
+import { findBrowser, isBrowser, pathCandidates } from './find-browser.mjs';
 
 /** @typedef {import('./plain-browser.mjs').BrowserKind} BrowserKind */
 /** @typedef {'LevelDB' | 'SQLite'} Backend */

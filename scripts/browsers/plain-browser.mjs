@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { killProcessGroup, OWN_PROCESS_GROUP } from '../kill-processes.mjs';
+import { killProcessGroup, OWN_PROCESS_GROUP } from '../test/kill-processes.mjs';
 
 /** @typedef {'chromium' | 'firefox'} Family */
 /**

@@ -2,7 +2,7 @@
 // too long is considered hung, and is killed with all its descendants.
 import { execa } from 'execa';
 import { root } from '../install.mjs';
-import { killProcessGroup, killProcessTree, OWN_PROCESS_GROUP } from '../kill-processes.mjs';
+import { killProcessGroup, killProcessTree, OWN_PROCESS_GROUP } from './kill-processes.mjs';
 
 /** How long to wait for remaining output after exit. An orphaned descendant can hold the pipes open forever. */
 const DRAIN_MS = 5_000;

@@ -260,7 +260,7 @@ async function whyUnavailable(name) {
  * @param {string[]} programs
  */
 async function whyMissing(...programs) {
-  const { pathCandidates } = await import('../find-browser.mjs'); // needs the installed packages
+  const { pathCandidates } = await import('../browsers/find-browser.mjs'); // needs the installed packages
   const missing = programs.filter((name) => !pathCandidates([name]).some(existsSync));
   return missing.length === 0 || process.env.CI === 'true' ? undefined : `Not installed: ${missing.join(', ')}.`;
 }

@@ -1,4 +1,4 @@
-// The failures of a scan, from a stand-in server. scripts/databases tests the scan against a real CouchDB.
+// The failures of a scan, from a stand-in server. scripts/suites/databases tests the scan against a real CouchDB.
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';

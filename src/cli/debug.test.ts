@@ -1,4 +1,5 @@
-// Tests the `debug` subcommand through its server, on projects in temporary folders. scripts/package.test.ts opens its page.
+// Tests the `debug` subcommand through its server, on projects in temporary folders.
+// scripts/suites/package.test.ts opens its page.
 // @module-tag long
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';

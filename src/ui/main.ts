@@ -1,5 +1,5 @@
 // The page's entry point. It is small so that the cluster can start while the preloaded UI bundle is still downloading
-// (see scripts/vite/chunks.ts). It may run before the document is fully parsed.
+// (see scripts/build/vite/chunks.ts). It may run before the document is fully parsed.
 import { preloadConductorWorker } from '../lab/conductor-client/preload-conductor';
 import { IS_EMBED } from './browser/embedding';
 import './theme.css';

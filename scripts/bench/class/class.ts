@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { runFailover } from '../../../src/classroom/testing/failover';
+import { ensureLibrary } from '../../build/library.mjs';
 import { ensureBuild } from '../../build.mjs';
-import { ensureLibrary } from '../../build-library.mjs';
 import { root } from '../../install.mjs';
 import { measureTeacherPage } from './teacher-page';
 import { measureVotes } from './votes';

@@ -2,8 +2,8 @@
 import { chromium } from 'playwright';
 import { startClassProcess } from '../../../src/classroom/testing/class-process';
 import { watchedStudent } from '../../../src/classroom/testing/failover';
+import { pageLaunchOptions } from '../../browsers/find-browser.mjs';
 import { classBar, clickButton, startTeaching, waitForText } from '../../browsers/live-class';
-import { pageLaunchOptions } from '../../find-browser.mjs';
 
 export async function measureTeacherPage(command: readonly string[], size: number) {
   const server = await startClassProcess(command);

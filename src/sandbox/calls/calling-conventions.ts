@@ -1,6 +1,6 @@
 // Adapts a merge to the user's function signature: builds the arguments and interprets the result. The calling
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
-// (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2. scripts/databases compares them with those libraries.
+// (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2. scripts/suites/databases compares them with those libraries.
 import { isRecord } from '../../base/collections';
 import { DELETED_BRANCH, inventRevisionId, isRevision, METADATA, winnerFirst } from '../../base/couchdb-revision';
 import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';

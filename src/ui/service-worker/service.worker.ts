@@ -6,7 +6,7 @@ import { registerRoute } from 'workbox-routing';
 import { buildCacheName, type CacheStatus } from './build-name';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Defined by scripts/vite/service-worker.ts. File paths are relative to the service worker's scope. */
+/** Defined by scripts/build/vite/service-worker.ts. File paths are relative to the service worker's scope. */
 declare const PRECACHE: { readonly build: string; readonly files: readonly string[] };
 
 const { build, files } = PRECACHE;

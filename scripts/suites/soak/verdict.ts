@@ -1,0 +1,22 @@
+// Decides whether the guarantees held in a soak test.
+import { failedVerdicts, requiredVerdicts } from '../../../src/checks/check-registry';
+import { GUARANTEE_CHECKS, type GuaranteeState } from '../../../src/checks/guarantee-status';
+import { runFromTrace } from '../../../src/checks/trace-model/run';
+import type { LabEvent } from '../../../src/trace/events/event';
+
+/** These are not violations. But a soak test destroys no data and waits for repair, so it must reach a verdict. */
+const UNEXPECTED_STATES: readonly GuaranteeState['state'][] = ['lost', 'not-yet', 'undecided', 'not-checked'];
+
+/**
+ * Returns the failure messages. A violation is what fails `--check`, so a finding that a stated exception covers is
+ * not one. `guarantees` are the states of the guarantees after `events`.
+ */
+export function guaranteeFailures(events: readonly LabEvent[], guarantees: readonly GuaranteeState[]): string[] {
+  const violated = failedVerdicts(requiredVerdicts(runFromTrace(events), GUARANTEE_CHECKS));
+  const unexpected = guarantees.filter(({ state }) => UNEXPECTED_STATES.includes(state));
+
+  return [
+    ...violated.map(({ check, violations }) => `${check}: ${violations[0]?.sentence}`),
+    ...unexpected.map(({ name, state, because }) => `${name}: ${because ?? state}`),
+  ];
+}
