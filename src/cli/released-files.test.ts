@@ -15,7 +15,7 @@ import { run as lab } from './lab';
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
 const WITH_LESSON = ['b12e556', '00dde93', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980', 'ece28458', '75c538af'];
-const runs = [...WITH_LESSON, '45c0b4f1', 'd6ebba60', '490dd679'].flatMap((release) =>
+const runs = [...WITH_LESSON, '45c0b4f1', 'd6ebba60', '490dd679', '10f0e110'].flatMap((release) =>
   readdirSync(released(release, 'runs')).map((name) => `${release}/runs/${name}`),
 );
 

@@ -78,11 +78,14 @@ function shapeOf(value: unknown, name = ''): unknown {
   );
 }
 
-test.each(['490dd679', 'bd2fd933'])('--json keeps the fields, lines and verdicts of release %s', async (release) => {
-  const [released] = JSON.parse(read(`early-wipe-output-${release}`)).why;
-  const { json } = await explanationOf('early-wipe', 'r2');
+test.each(['490dd679', 'bd2fd933', '10f0e110'])(
+  '--json keeps the fields, lines and verdicts of release %s',
+  async (release) => {
+    const [released] = JSON.parse(read(`early-wipe-output-${release}`)).why;
+    const { json } = await explanationOf('early-wipe', 'r2');
 
-  expect(json).toEqual(shapeOf(released));
-  // The one other line is the repair of n3, which those releases did not try.
-  expect(json).toHaveProperty('experiments.lines.length', released.experiments.lines.length + 1);
-});
+    expect(json).toEqual(shapeOf(released));
+    // The one other line is the repair of n3, which those releases did not try.
+    expect(json).toHaveProperty('experiments.lines.length', released.experiments.lines.length + 1);
+  },
+);
