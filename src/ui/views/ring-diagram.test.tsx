@@ -11,9 +11,10 @@ import { frameClock } from '../browser/frame-clock';
 import type { ConfigInput } from '../context/page-context';
 import { OwnershipCard } from '../features/laboratory/placement/ownership-card';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
+import { useUiStore } from '../state/ui-store';
 import { clientProblems, showsEntry } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
-import { mountLesson } from '../testing/mount-page';
+import { mountLaboratory, mountLesson } from '../testing/mount-page';
 import { boxesOverlap } from './ring/geometry/label-placement';
 import { MovableTokenContext } from './ring/scene/movable-token';
 import { RingDiagram } from './ring-diagram';
@@ -264,6 +265,22 @@ it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', 
 
   await userEvent.keyboard('{Escape}');
   await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
+});
+
+it('on a phone, the enlarged ring’s button and arrow cover no card or name', async () => {
+  await mountLaboratory({ lab: await labAfter(SEATS), window: [390, 700], ui: { selectedKey: KEY } });
+  useUiStore.setState({ isRingEnlarged: true });
+  await expect.element(page.getByText(/^n5: 16 virtual nodes/)).toBeVisible();
+  for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame); // the legend resizes the picture
+  const drawn = all('[data-node], [data-card], [data-ring-client], [data-ring] text');
+  const coveredBy = (cover: Element) =>
+    drawn
+      .filter((each) => boxesOverlap(each.getBoundingClientRect(), cover.getBoundingClientRect()))
+      .map(({ textContent }) => textContent);
+
+  expect(drawn.map(({ textContent }) => textContent)).toContain(KEY);
+  expect.soft(coveredBy(button('Shrink the hash ring').element())).toEqual([]);
+  expect(all('[data-selected-key] > g:first-child path').flatMap(coveredBy)).toEqual([]);
 });
 
 it('the ring that a join has enlarged can be shrunk during the join', async () => {

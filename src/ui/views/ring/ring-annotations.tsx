@@ -26,7 +26,7 @@ import { LabelLayer } from './labels/label-layer';
 import { describeLabels } from './labels/label-text';
 import { panelHeadings } from './labels/panel-headings';
 import { type LabelContext, layOutLabels } from './labels/ring-labels';
-import { hasRing } from './layout/ring-mode';
+import { hasShrinkButton } from './layout/ring-mode';
 import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
 import { annotationsOf } from './scene/annotations';
@@ -105,7 +105,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
           toolbar={scene.controls !== 'none' && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
         />
       )}
-      {hasRing(frame.mode) && frame.canShrink && !frame.isCompact && <ShrinkButton size={frame.layout} />}
+      {hasShrinkButton(frame) && <ShrinkButton stage={frame.stage} />}
       <TokenHandle frame={frame} />
       {hasMessages && (
         <MessageCanvas

@@ -1,17 +1,14 @@
 // The button that gives the stage back to the network.
 import { Minimize2 } from 'lucide-react';
-import type { Size } from '../../../browser/use-size';
 import { Button } from '../../../components/button';
+import { type StageLayout, shrinkButtonBox } from '../layout/stage-layout';
 import { setRingEnlarged } from '../scene/large-ring';
 
-/** In a smaller picture, such as on a phone held sideways, the cards fill the bottom row. In px. */
-const CRAMPED = { width: 600, height: 280 };
-
-export function ShrinkButton({ size: { width, height } }: { readonly size: Size }) {
-  const isCramped = width < CRAMPED.width && height < CRAMPED.height;
+export function ShrinkButton({ stage }: { readonly stage: StageLayout }) {
+  const { x: left, y: top, ...size } = shrinkButtonBox(stage);
 
   return (
-    <div data-controls="" className={`absolute left-1.5 z-1 flex! ${isCramped ? 'top-1.5' : 'bottom-1.5'}`}>
+    <div data-controls="" className="absolute z-1 flex! items-center justify-center" style={{ left, top, ...size }}>
       <Button
         size="small"
         aria-label="Shrink the hash ring"

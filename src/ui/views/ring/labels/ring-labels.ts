@@ -7,6 +7,7 @@ import { withLabels } from '../../walk/walk-layout';
 import type { Network } from '../cards/use-network';
 import { boxesOnRoute } from '../clients/request-curve';
 import type { PlacedClient } from '../clients/use-placed-clients';
+import { pointsOnArrow } from '../geometry/key-marks';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
   alongBand,
@@ -22,7 +23,8 @@ import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/r
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
 import { tokenLabel } from '../geometry/token-text';
-import { hasNodeColours, hasRing, tokensToLabel } from '../layout/ring-mode';
+import { hasNodeColours, hasRing, hasShrinkButton, tokensToLabel } from '../layout/ring-mode';
+import { shrinkButtonBox } from '../layout/stage-layout';
 import type { TransferArrow } from '../messages/transfer-lines';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
@@ -57,8 +59,6 @@ export interface RingLabels {
 }
 
 const CUT_MARK_PX = 22;
-/** The bottom left corner that the ring's button takes. */
-const SHRINK_BUTTON_PX = 42;
 const MAX_NAME_CHARACTERS = 12;
 
 export function layOutLabels(context: LabelContext): RingLabels {
@@ -85,15 +85,17 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
   const { stage, layout } = frame;
   const walk = scene.selectedKey?.magnified && withLabels(scene.selectedKey.magnified);
   const { beads = [], labels = [] } = walk ?? {};
+  const arrow = frame.mode === 'placement' ? scene.selectedKey?.marks?.arrow : undefined;
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
 
   return [
     ...stage.corners,
-    ...(frame.join ? [boxAround({ x: 0, y: layout.height }, 2 * SHRINK_BUTTON_PX, 2 * SHRINK_BUTTON_PX)] : []),
+    ...(hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : []),
     ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
+    ...(arrow ? boxesOnRoute(pointsOnArrow(layout, arrow)) : []),
     ...[...beads.map(({ label }) => label), ...labels].map(({ box }) => box),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),

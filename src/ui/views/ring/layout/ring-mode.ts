@@ -23,6 +23,9 @@ export type RingMode =
 export const hasRing = (mode: RingMode): boolean => mode !== 'network' && mode !== 'regions';
 export const hasNodeColours = (mode: RingMode): boolean => mode === 'placement' || mode === 'tokens';
 
+export const hasShrinkButton = (frame: { mode: RingMode; canShrink: boolean; isCompact: boolean }): boolean =>
+  hasRing(frame.mode) && frame.canShrink && !frame.isCompact;
+
 const MAX_NAMED_TOKENS = 24;
 
 /** Empty if there are too many tokens to label, or under `modulo` placement, which has slots instead. */

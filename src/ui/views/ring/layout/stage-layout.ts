@@ -51,6 +51,10 @@ const MIN_LARGE_RING_PX = 130;
 const LARGE_RING_SHARE = { plain: 0.52, join: 0.43 };
 /** In a lower area, five cards would stand in rows, where a link passes behind the card between its ends. */
 const MIN_OVAL_PX = 160;
+/** With its margins. */
+const SHRINK_BUTTON_PX = 42;
+/** In a smaller picture, such as on a phone held sideways, the cards fill the bottom row. In px. */
+const CRAMPED = { width: 600, height: 280 };
 const CLIENT_SLOT = { widthEm: 11, pairWidthEm: 19.5, lines: 2, shareBesideRing: 0.36 };
 
 /** Whether the toolbar's buttons are small. */
@@ -93,6 +97,15 @@ export function layoutStage(request: StageRequest): StageLayout {
   const minWidthEm = request.ring === 'large' && !hasClients ? MIN_WIDE.largeRingWidthEm : MIN_WIDE.widthEm;
   const isWide = width >= minWidthEm * fontPx && width >= MIN_WIDE.ratio * height;
   return { ...plain, ...(isWide ? sideBySide(request, area, fontPx, corners) : stacked(request, area, fontPx)) };
+}
+
+/** Where the button that shrinks the ring stands: in a corner beside the ring, which no card or client uses. */
+export function shrinkButtonBox({ ring: { width, height, centre }, network }: StageLayout): Box {
+  const size = { width: SHRINK_BUTTON_PX, height: SHRINK_BUTTON_PX };
+  if (centre.y < network.y) return { x: width - size.width, y: network.y - size.height, ...size };
+
+  const isCramped = width < CRAMPED.width && height < CRAMPED.height;
+  return { x: 0, y: isCramped ? 0 : height - size.height, ...size };
 }
 
 function layoutCompact(request: StageRequest) {

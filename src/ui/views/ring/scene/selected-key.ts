@@ -12,7 +12,8 @@ import { pointAtAngle, SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
 import { ordinal, tokenLabel } from '../geometry/token-text';
-import { hasNodeColours, hasRing } from '../layout/ring-mode';
+import { hasNodeColours, hasRing, hasShrinkButton } from '../layout/ring-mode';
+import { shrinkButtonBox } from '../layout/stage-layout';
 import type { RingFrame } from './use-ring-frame';
 
 interface WalkStop {
@@ -89,7 +90,8 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   // Outside the ring, a badge would push its token's name away.
   const badgeGap = hasRoomInside && namesTokenOwners(ring) ? arrowGap - 10 : 0.35 * fontPx;
   const gaps = mode === 'placement' ? { arrowGap, badgeGap } : { arrowGap: 4.5, badgeGap: 11 };
-  const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
+  const button = hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : [];
+  const taken = [...stage.clientSlots, ...button, ...(frame.fixed?.slots.values() ?? [stage.network])];
   const place = labelPlacer(diagramBounds(layout), taken, layout);
   const stops = walk.steps.flatMap(({ node, rank, angle }) => (rank === undefined ? [] : { node, rank, angle }));
   const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
