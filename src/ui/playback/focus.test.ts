@@ -47,6 +47,23 @@ it('keeps the key when the selection is cleared, and gives the caption back when
   expect(await shown({ key: 'seat' })).toEqual(['seat', 'r2', 'write-succeeded']);
 });
 
+it('does not announce the key that is already on display when the first request selects it', async () => {
+  const page = await openSimulatedPage();
+  page.choose({ key: undefined, formKey: 'cart:alice' });
+  page.change({ isDisplayed: false });
+  page.change({ isDisplayed: true });
+  await page.pass(100);
+  expect(page.moment().selection.key).toBe('cart:alice');
+
+  page.choose({ key: 'cart:alice' });
+  await page.pass(0);
+  expect(page.playback.state.focus.keyCaption).toBeUndefined();
+
+  page.choose({ key: 'seat' });
+  await page.pass(0);
+  expect(page.playback.state.focus.keyCaption).toBe('Now showing seat, which has no value.');
+});
+
 it('keeps one key on display throughout traffic', async () => {
   const page = await openSimulatedPage();
   page.choose({ key: undefined });

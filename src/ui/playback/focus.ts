@@ -124,7 +124,11 @@ function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Fol
   const { request } = choices;
   const requested = request === undefined || isLoadRequest(request) ? undefined : keyOfRequest(request, now);
   const key = choices.key === last.key ? requested : (choices.key ?? requested);
-  return key === undefined ? focus : chooseKey(focus, key, now);
+  if (key === undefined) return focus;
+
+  // A request selects its key. If that key was on display without being named, the caption has no change to report.
+  const isOnDisplay = focus.named.key === undefined && key === focus.subject.key;
+  return chooseKey(isOnDisplay ? { ...focus, keyAtCaption: key } : focus, key, now);
 }
 
 /** `staysLive` is false after a jump. */
