@@ -61,7 +61,7 @@ function CellContent({
           ))}{' '}
         </p>
       ))}
-      {loss && <span className="sr-only">{TONE_MARKS[loss]} not in the result </span>}
+      {loss && <span className="sr-only">{TONE_MARKS[loss]} this change is not in the result </span>}
     </div>
   );
 }

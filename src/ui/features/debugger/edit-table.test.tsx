@@ -53,6 +53,12 @@ it.each<[string, object, RegExp, RegExp]>([
     /^phone unknown missing "555" .*missing ✗ remote’s edit is lost$/,
   ],
   [
+    'no base and two titles',
+    { siblings: [{ title: 'Weekend' }, { title: 'Shopping' }], mergeFunction: '(base, local) => local' },
+    /unknown which side changed/,
+    /^title unknown "Weekend" "Shopping" .*"Weekend" ! remote’s value is overruled$/,
+  ],
+  [
     'a reordered list',
     {
       base: { logins: [{ id: 1 }, { id: 2 }, { id: 3 }], n: 0 },
@@ -64,6 +70,12 @@ it.each<[string, object, RegExp, RegExp]>([
     },
     /^Remote reordered logins/,
     /^order, by id 1, 2, 3 1, 2, 3 3, 1, 2 .*1, 2, 3 ✗ remote’s order is lost$/,
+  ],
+  [
+    'a removed item that comes back',
+    { base: ['jam', 'tea'], siblings: [['jam'], ['jam', 'tea', 'oil']], mergeFunction: '(base, a, b) => b' },
+    /the result still has it/,
+    /^item "tea" "tea" − removed ✗ this change is not in the result unchanged "tea" ✗ brought back/,
   ],
   [
     'a declared order',

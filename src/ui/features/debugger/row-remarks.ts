@@ -38,7 +38,9 @@ function droppedRemark(place: EditedPlace, edit: SiblingEdit): Remark {
   const deed = place.kind === 'order' ? 'order' : edit.value === undefined ? 'removal' : 'edit';
   if (fate === 'overruled') {
     const time = goesBackInTime(place.merged, edit.value) ? ' by an earlier time' : '';
-    return remark('warning', `${owner} ${deed} is overruled${time}`);
+    // Without the base, the overruled value may be the old one.
+    const what = place.isBaseUnknown && deed === 'edit' ? 'value' : deed;
+    return remark('warning', `${owner} ${what} is overruled${time}`);
   }
   if (place.ruling?.status === 'met') return remark('warning', `${owner} ${deed} is lost, as the data model allows`);
 
