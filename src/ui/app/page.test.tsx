@@ -1,0 +1,298 @@
+// @module-tag long
+// The frame of the page: notices, Undo, navigation and the focus on arrival.
+
+import { type ReactNode, useState } from 'react';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type Locator, page, userEvent } from 'vitest/browser';
+import { validateScenario } from '../../analysis/comparison/comparison';
+import { nodeId } from '../../base/ids';
+import { createActions } from '../actions/actions';
+import { currentHash, navigate } from '../browser/address';
+import { lazyComponent } from '../browser/lazy-component';
+import { ask } from '../browser/question-toast';
+import { toast } from '../browser/toast';
+import { ArrivalHeading } from '../components/arrival-heading';
+import { ChunkError } from '../components/chunk-error';
+import { PageHeader } from '../components/page-header';
+import { startDesignTask, useTaskSource } from '../state/design-task-source';
+import { BUILDER_ROUTE } from '../state/routes';
+import { changeRun, useRuns } from '../state/runs';
+import { useTeaching } from '../state/teaching';
+import { useUiStore } from '../state/ui-store';
+import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
+import { createLab, mount, screenshot } from '../testing/mount';
+import { mountLaboratory, mountLesson } from '../testing/mount-page';
+import { boxesOverlap } from '../views/ring/geometry/label-placement';
+
+// No notice covers the network, a figure, the rows, or Put and Get.
+describe('notices', () => {
+  const KEY = 'cart:alice';
+  const WINDOWS = [
+    [1366, 650],
+    [1920, 950],
+    [390, 700],
+    [844, 340],
+  ] as const;
+  const PICTURE = '[data-node], [data-card], [data-ring-client], [data-figure], [data-rows]';
+  const ADVICE = 'Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.';
+
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const boxesOf = (selector: string) =>
+    [...document.querySelectorAll(selector)].map((each) => each.getBoundingClientRect());
+
+  /** `picture` selects what must stay clear, besides Put and Get. */
+  async function expectClear(notice: Locator, picture = PICTURE): Promise<void> {
+    await expect.element(notice).toBeVisible();
+    const covered = () => {
+      const box = (notice.element().closest('[data-sonner-toast]') ?? notice.element()).getBoundingClientRect();
+      const kept = [...document.querySelectorAll(picture), ...button('Put').elements(), ...button('Get').elements()];
+      const overlapped = kept.filter((each) => boxesOverlap(each.getBoundingClientRect(), box));
+      const isOutside = box.top < 0 || box.top > innerHeight - 20 || box.left < 0 || box.right > innerWidth;
+      return [...overlapped.map(({ textContent }) => textContent), ...(isOutside ? ['outside the window'] : [])];
+    };
+
+    expect(boxesOf(picture)).not.toEqual([]);
+    await expect.poll(() => document.querySelector('[data-sonner-toast][data-mounted=false]')).toBeNull();
+    await expect.poll(covered).toEqual([]);
+  }
+
+  async function labWithCart() {
+    const lab = await createLab();
+    await lab.client('phone').put(KEY, ['pen']);
+    await lab.runFor(100);
+    return lab;
+  }
+
+  describe.each(WINDOWS)('at %i × %i', (width, height) => {
+    const window = [width, height] as const;
+    const ui = { selectedKey: KEY };
+
+    it('Undo’s notice and question are clear of the picture', async () => {
+      await mountLaboratory({ lab: await labWithCart(), window, ui });
+      await page.getByRole('button', { name: /^undo/i }).click();
+      await expectClear(page.getByText(/^Undone: the put/).first());
+      await screenshot(`notice-undo-${width}`);
+
+      const choices = [{ label: 'Cancel' }, { label: 'Restore the old disk' }];
+      const loss = `n3 will restart with its old disk, and lose its replicas of the later writes to “${KEY}”.`;
+      ask('undo', 'Undo: wipe the disk of n3?', loss, choices);
+      await expectClear(button('Restore the old disk'));
+      await expect.element(button('Restore the old disk')).toBeInViewport({ ratio: 1 });
+      await screenshot(`notice-question-${width}`);
+    });
+
+    it('a toast is clear of the small network beside another view, and of a lesson’s picture', async () => {
+      const advice = page.getByText(ADVICE).first();
+      await mountLaboratory({ lab: await labWithCart(), window, ui: { ...ui, stage: 'versions' } });
+      toast(ADVICE, { duration: Number.POSITIVE_INFINITY, action: { label: 'Back to now', onClick: () => undefined } });
+      await expectClear(advice, `${PICTURE}, [data-part~=version]`);
+      await screenshot(`notice-versions-${width}`);
+
+      await mountLesson('demo', 2, { window });
+      await expect.poll(() => boxesOf('[data-figure]')).not.toEqual([]);
+      toast(ADVICE, { duration: Number.POSITIVE_INFINITY });
+      await expectClear(advice);
+      await screenshot(`notice-lesson-${width}`);
+    });
+
+    it('a blocked join and the explanation of a key are clear of the ring', async () => {
+      const lab = await labWithCart();
+      await lab.partition([['n1'], ['n2'], ['n3'], ['n4']]);
+      await lab.pause();
+      void lab.addNode().catch(() => undefined); // the join never ends
+      await lab.runFor(3000);
+      await mountLaboratory({ lab, window, ui });
+      await expectClear(page.getByRole('complementary', { name: 'Ring membership change' }), '[data-ring]');
+      await screenshot(`notice-join-${width}`);
+
+      await mountLaboratory({ lab: await labWithCart(), window, ui });
+      useUiStore.setState({ explained: 'key' });
+      await expectClear(page.getByRole('complementary', { name: 'Placement explanation' }), '[data-ring]');
+      await screenshot(`notice-why-${width}`);
+    });
+
+    it('the question whether to wait for the repair neither covers nor resizes the picture', async () => {
+      const lab = await createLab();
+      await lab.partition([['n1', 'n2']]);
+      await lab.client('laptop').put(KEY, ['pen', 'cup'], { via: 'n4' });
+      await lab.client('phone').put(KEY, ['pen', 'map'], { via: 'n1' });
+      await lab.runFor(15_000);
+      await mountLaboratory({ lab, window, ui: { ...ui, waitsBetweenActions: true } });
+      await button('Play').click();
+      await page.getByRole('button', { name: /^heal/i }).first().click();
+      const before = boxesOf('[data-ring]');
+
+      await button('Get').click();
+      await expect.element(button('After the repair')).toBeInViewport({ ratio: 1 });
+      await expectClear(page.getByTestId('next-action'));
+      expect(boxesOf('[data-ring]')).toEqual(before);
+      await screenshot(`notice-next-${width}`);
+    });
+  });
+});
+
+describe('Undo', () => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+  it('names the put that followed a wipe, and leaves the earlier disk to the node’s menu', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart:alice' } });
+    const commands = () => lab.commandLog().map(({ command }) => command.kind);
+    await createActions(lab).wipeNode(nodeId('n3'));
+    await expect.element(button('Undo wipe the disk of n3')).toBeVisible();
+    await lab.runFor(15_000);
+    await button('Put').click();
+    await expect.poll(commands).toEqual(['Wipe', 'Request']);
+    await lab.runFor(1000);
+
+    await expect.element(button('Undo the put of “cart:alice”')).toBeVisible();
+
+    await page.getByTitle('n3', { exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Restore its earlier disk' }).click();
+    await expect.element(page.getByText('lose its replicas of the later writes to “cart:alice”').first()).toBeVisible();
+    expect(commands()).toEqual(['Wipe', 'Request']);
+    await button('Restore the old disk').click();
+    await expect.poll(commands).toEqual(['Wipe', 'Request', 'Kill', 'ImportDisk', 'Start']);
+  });
+
+  it('goes on without a question or a strip after the Undo of a write, except in a live class', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+    await lab.put('cart', 'pen');
+    await lab.put('cart', 'oops');
+    await button('Undo the put of “cart”').click();
+
+    await expect.element(page.getByText('The earlier state is under Runs.').first()).toBeVisible();
+    await expect.poll(() => document.querySelector('[data-ring]')?.textContent).not.toContain('oops');
+    expect(lab.commandLog()).toHaveLength(2);
+    const strip = page.getByRole('region', { name: 'Run', exact: true });
+    expect(strip.query()).toBeNull();
+
+    useTeaching.setState({ isTeaching: true });
+    await expect.element(strip).toBeVisible();
+    useTeaching.setState({ isTeaching: false });
+    changeRun(useRuns.getState().shown, { isSame: false });
+    await expect.element(strip).toHaveTextContent('diverged');
+    expect(button('Close this run').query()).toBeNull();
+  });
+
+  it('lets the user pass over its question: with Escape, a click elsewhere, or another page', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+    await createActions(lab).wipeNode(nodeId('n3'));
+    await lab.runFor(1000);
+    await lab.load({ durationMs: 200 });
+    const undo = button('Undo wipe the disk of n3');
+    const answer = button('Cancel');
+
+    await undo.click();
+    await expect.element(answer).toHaveFocus();
+    await userEvent.keyboard('{Escape}');
+    await expect.element(answer).not.toBeInTheDocument();
+    await expect.element(undo).toHaveFocus();
+
+    await undo.click();
+    await expect.element(answer).toHaveFocus();
+    const field = page.getByRole('textbox', { name: 'Key' });
+    await field.click();
+    await expect.element(field).toHaveFocus();
+
+    navigate('#debug-conflict');
+    await expect.element(answer).not.toBeInTheDocument();
+  });
+
+  it('leaves Ctrl+Z to the field that is being typed in', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }) });
+    await createActions(lab).killNode(nodeId('n2'));
+    const field = page.getByRole('textbox', { name: 'Key' });
+    await field.click();
+    await userEvent.keyboard('{End}x{Control>}z{/Control}');
+    await expect.element(field).toHaveValue('cart:alice');
+    expect(lab.commandLog()).toHaveLength(1);
+
+    await userEvent.keyboard('{Escape}{Control>}z{/Control}');
+    await expect.poll(() => lab.commandLog().map(({ command }) => command.kind)).toEqual(['Kill', 'Start']);
+  });
+
+  it('does not take a crash for the last action after a join', async () => {
+    const lab = await createLab();
+    const actions = createActions(await mountLaboratory({ lab }));
+    await actions.killNode(nodeId('n2'));
+    await actions.addNode({ id: 'n6' });
+    await actions.undoLastAction();
+
+    await expect.element(page.getByText('This cannot be undone: add n6.').first()).toBeVisible();
+    expect(lab.view('nodes').get(nodeId('n2'))?.state).not.toBe('live');
+  });
+});
+
+function TwoPages({ first, second }: { readonly first: ReactNode; readonly second: ReactNode }) {
+  const [isFirst, setFirst] = useState(true);
+  return (
+    <>
+      {isFirst ? first : second}
+      <button type="button" onClick={() => setFirst(false)}>
+        Next page
+      </button>
+      <ChunkError />
+    </>
+  );
+}
+
+// What moving between pages and views does to the title, the address and failed downloads.
+describe('navigation', () => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+  it('the tab’s title follows a page that changes under the same header', async () => {
+    const header = (title: string) => <PageHeader title={title}>{title}</PageHeader>;
+    await mount(<TwoPages first={header('Quorums')} second={header('Gossip')} />);
+    expect(document.title).toBe('Quorums · Ringside');
+
+    await button('Next page').click();
+    expect(document.title).toBe('Gossip · Ringside');
+  });
+
+  it('leaving a page that failed to download removes its retry button', async () => {
+    const Unavailable = lazyComponent<object>(() =>
+      Promise.reject(new TypeError('Failed to fetch dynamically imported module')),
+    );
+    await mount(<TwoPages first={<Unavailable />} second={null} />);
+    await button('Cancel').click();
+    await expect.element(button('Retry loading')).toBeVisible();
+
+    await button('Next page').click();
+    expect(button('Retry loading').query()).toBeNull();
+  });
+
+  it('the address still follows the chosen view after a navigation has restored another', async () => {
+    await mount(null);
+    onTestFinished(recordViewHistory());
+    const { choose } = useUiStore.getState();
+    withoutHistoryEntry(() => choose({ stage: 'gossip' }));
+
+    choose({ stage: 'storage' });
+    expect(currentHash()).toBe('#stage=storage');
+  });
+
+  it('starting a design task opens the assignment builder with the comparison', async () => {
+    await mount(null);
+    const comparison = { scenario: validateScenario({ steps: [{ kill: 'n1' }] }), designs: [] };
+
+    startDesignTask(comparison);
+    expect(currentHash()).toBe(BUILDER_ROUTE);
+    expect(useTaskSource.getState()).toBe(comparison);
+  });
+});
+
+describe('the heading of a new page', () => {
+  it.each([
+    { what: 'a new question takes the focus', isKnown: false },
+    { what: 'a question that the user has met before leaves the focus alone', isKnown: true },
+  ])('$what', async ({ isKnown }) => {
+    window.focus(); // a question does not take the focus from the page around its frame
+    await mount(
+      <ArrivalHeading label="Question" isKnown={isKnown}>
+        Does the put succeed?
+      </ArrivalHeading>,
+    );
+    const question = page.getByRole('group', { name: 'Question' }).element();
+    expect(document.activeElement).toBe(isKnown ? document.body : question);
+  });
+});

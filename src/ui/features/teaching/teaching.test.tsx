@@ -1,0 +1,62 @@
+// @module-tag long
+// The pages for teachers.
+import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { commands, page } from 'vitest/browser';
+import { parseAssignment } from '../../../course/assignments/assignment-file';
+import { draftFromFile } from '../../../course/lessons/editing/draft';
+import { LESSON_FORMAT } from '../../../course/lessons/lesson-schema';
+import type { Gradebook } from '../../../interop/gradebook/gradebook';
+import { mount } from '../../testing/mount';
+import { ClassResults } from './gradebook/class-results';
+import { DraftStep } from './lesson-editor/draft-step';
+import { setDraft, useDraft } from './lesson-editor/draft-store';
+
+describe('the results of a class', () => {
+  it('saves the points in the number format that the teacher chooses', async () => {
+    const assignment = parseAssignment(
+      await commands.readFile('src/integration/fixtures/grading/moodle-4.5/assignment.json'),
+    );
+    const student = { name: 'Ann Lee', id: 's1', points: 1.5, items: [], flags: [], file: 'ann.json' };
+    const gradebook = { assignment, students: [student], files: [] } as unknown as Gradebook;
+    await mount(<ClassResults gradebook={gradebook} defaultDecimalMark="." />);
+
+    const saved = vi.spyOn(URL, 'createObjectURL');
+    onTestFinished(() => saved.mockRestore());
+    const save = async () => {
+      await page.getByRole('button', { name: 'Save points and feedback' }).click();
+      return (saved.mock.lastCall?.[0] as Blob | undefined)?.text();
+    };
+
+    expect(await save()).toContain(',1.5,7,');
+    await page.getByLabelText('Number format').selectOptions(',');
+    expect(await save()).toContain(';1,5;7;');
+  });
+});
+
+describe('a step of a draft', () => {
+  const FILE = JSON.stringify({
+    format: LESSON_FORMAT,
+    version: 8,
+    name: 'counting',
+    title: 'Counting',
+    about: 'Three steps.',
+    part: 'Basics',
+    minutes: 1,
+    steps: [{ scene: {}, say: 'one' }, { say: 'two' }, { say: 'three' }],
+  });
+
+  it.each([
+    ['Move step 2 up', ['two', 'one', 'three']],
+    ['Move step 2 down', ['one', 'three', 'two']],
+    ['Delete step 2', ['one', 'three']],
+  ])('“%s” leaves the steps %j', async (name, texts) => {
+    const draft = draftFromFile(FILE);
+    const { steps } = draft.lesson;
+    assert(steps[1]);
+    setDraft(draft);
+    await mount(<DraftStep steps={steps} step={steps[1]} index={1} played={undefined} onPreview={undefined} />);
+
+    await page.getByRole('button', { name }).click();
+    expect(useDraft.getState().draft?.lesson.steps.map(({ say }) => say)).toEqual(texts);
+  });
+});
