@@ -1,6 +1,5 @@
 // Positions a key's dot, its clockwise walk, and a badge for each token at which the walk stops.
 
-import { range } from 'd3';
 import { type Label, labelSize, type NodeLook, type PlacedLabel, placeLabel } from './label';
 import { around, type Band, besideBand, type LabelPlacer, radiusBeside } from './label-placement';
 import { type Point, pointAtAngle, TURN } from './ring-geometry';
@@ -31,13 +30,8 @@ export interface WalkStyle {
 
 /** The arrow shows the direction even if the walk is shorter than this. It leaves the key's place free. */
 const ARROW_EM = { least: 3.2, start: 0.7 };
-const ARROW_STEP_PX = 12;
 /** The gaps at which a badge stands if it has no room at its own. */
 const OTHER_GAPS = [3, -6, -24];
-
-/** Returns points along the walk's arrow, for labels to keep clear of. */
-export const pointsOnArrow = ({ centre }: Band, { radius, start, end }: NonNullable<KeyMarks['arrow']>): Point[] =>
-  [...range(start, end, ARROW_STEP_PX / radius), end].map((angle) => pointAtAngle(centre, radius, angle));
 
 /** `stops` are in clockwise order from `angle`. Badges beyond those that fit around the ring are left out. */
 export function layoutKeyMarks<Stop extends MarkedStop>(

@@ -1,5 +1,5 @@
 // Places all of the Overview's labels, as a pure function of what it shows.
-import { mean } from 'd3';
+import { mean, range } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
@@ -7,11 +7,12 @@ import { withLabels } from '../../walk/walk-layout';
 import type { Network } from '../cards/use-network';
 import { boxesOnRoute } from '../clients/request-curve';
 import type { PlacedClient } from '../clients/use-placed-clients';
-import { pointsOnArrow } from '../geometry/key-marks';
+import type { KeyMarks } from '../geometry/key-marks';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
   alongBand,
   around,
+  type Band,
   type Box,
   besideBand,
   boxAround,
@@ -19,7 +20,7 @@ import {
   labelPlacer,
 } from '../geometry/label-placement';
 import type { Segment } from '../geometry/message-paths';
-import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/ring-geometry';
+import { angleOf, distance, interpolatePoint, type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
 import { tokenLabel } from '../geometry/token-text';
@@ -36,6 +37,12 @@ import type { RingScene } from '../scene/use-ring-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
 import type { PanelHeading } from './panel-headings';
+
+const ARROW_STEP_PX = 12;
+
+/** Returns points along the walk's arrow, for labels to keep clear of. */
+const pointsOnArrow = ({ centre }: Band, { radius, start, end }: NonNullable<KeyMarks['arrow']>): Point[] =>
+  [...range(start, end, ARROW_STEP_PX / radius), end].map((angle) => pointAtAngle(centre, radius, angle));
 
 export interface LabelContext extends KeyLabelContext {
   readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
