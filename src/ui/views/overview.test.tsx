@@ -123,7 +123,7 @@ it.each([
   for (const row of all('[data-mechanism]')) {
     await userEvent.click(row);
     await expect.poll(() => all(`[data-figure=${row.dataset.mechanism}] figure:not([aria-busy])`)).toHaveLength(1);
-    expect(textProblems(all('[aria-label=Mechanisms]')[0])).toEqual([]);
+    expect(textProblems()).toEqual([]);
   }
 });
 

@@ -82,10 +82,14 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const isWanted = isHighlighted || (needed ?? kept) !== undefined || staysOpen;
   const slot = shape ?? (room && figure && figureSlotIn(room, isWanted));
   const isBelow = slot === 'strip' || slot === 'bar' || slot === 'below';
+  // Tab must not reach the nodes under a figure that covers them.
+  const isCovered = useUiStore((ui) => (shape === 'bar' || shape === 'rail') && ui.keptFigure !== undefined);
 
   return (
     <div ref={frame} className={`relative flex size-full min-h-0 ${isBelow ? 'flex-col' : ''}`}>
-      <div className="min-h-0 min-w-0 flex-1 [container-type:size]">{size && <RingDiagram />}</div>
+      <div className={`min-h-0 min-w-0 flex-1 [container-type:size] ${isCovered ? 'invisible' : ''}`}>
+        {size && <RingDiagram />}
+      </div>
       {slot !== undefined && (
         <div data-figures={shape ? undefined : ''} className={`flex shrink-0 border-line bg-panel ${SLOTS[slot]}`}>
           {shape ? <Mechanisms shape={shape} /> : figure && <OpenFigure mechanism={figure} />}
