@@ -32,7 +32,10 @@ function HistoryBannerContent() {
     <aside className="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1.5 border-y border-warn bg-warn-soft px-3.5 py-1.5 max-sm:gap-x-1 max-sm:px-2 max-sm:py-1 max-sm:text-xs">
       <p className="min-w-0 flex-1 basis-56 max-sm:basis-24" title="Actions are disabled in the past">
         <strong className="font-semibold">You are viewing the past</strong>
-        <span className="max-sm:hidden"> · now is {clockText(now)}</span>
+        <span className="max-sm:hidden">
+          {' '}
+          · <span className="whitespace-nowrap">now is {clockText(now)}</span>
+        </span>
         {isFirst && <> · earlier history is not retained{isTruncated && ', but branching from here replays it'}</>}
       </p>
       <Button size="small" look="primary" onClick={backToNow}>
