@@ -69,7 +69,7 @@ async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene)
   await waitForText(bo, 'You voted A. Correct.');
   await onScene('poll-answered');
   await clickButton(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
-  await waitForText(cy, 'Make the put wait');
+  await waitForText(cy, 'Raise W until');
 }
 
 async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene): Promise<void> {

@@ -209,7 +209,7 @@ test('a node’s card makes room for a menu that opens after it', async ({ page 
 
 test('a write that misses its quorum shows which replicas responded and how many were required', async ({ page }) => {
   await openQuiet(page, { hintedHandoff: false });
-  await inPage(page, (lab) => lab.partition([['n1'], ['n2'], ['n3'], ['n4'], ['n5']]));
+  await inPage(page, (lab) => lab.partition([['n1', 'n3'], ['n2'], ['n4'], ['n5']])); // of the key's replicas, the client reaches n3
   await putByHand(page, 'alone', '1');
   const row = operations(page).last();
   await expect(row).toContainText(/put alone .*?(unknown|failed|unavailable)/);
