@@ -84,6 +84,7 @@ test.describe(() => {
     const fixed = (text: string) => `<p style="position: fixed; top: 50%; pointer-events: none">${text}</p>`;
     for (const [html, problem] of [
       [fixed('one text') + fixed('another'), 'overlapping text: one text | another'],
+      [`<div data-floating>${fixed('a card') + fixed('its text')}</div>`, 'overlapping text: a card | its text'],
       [fixed('NaN ms') + fixed('node undefined'), 'bad text: NaN ms\nbad text: node undefined'],
       ['<style>#root * { visibility: hidden !important }</style>', 'blank page'],
     ] as const) {

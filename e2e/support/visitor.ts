@@ -17,7 +17,7 @@ const LAB_STEPS_MS = [2, 20, 200, 1500];
 
 /** These may cover other text. */
 const OVERLAYS =
-  'dialog, [role=dialog], [role=menu], [role=tooltip], [data-sonner-toast], .sticky, .cm-tooltip, .cm-gutters';
+  'dialog, [role=dialog], [role=menu], [role=tooltip], [data-sonner-toast], [data-floating], .sticky, .cm-tooltip, .cm-gutters';
 /** A diagram or a page may need a few more timers to be complete. */
 const MAX_EXTRA_ROUNDS = 5;
 

@@ -144,7 +144,7 @@ function Callout({ scene, mark, width, children }: CalloutProps) {
         className="pointer-events-none absolute size-5 -translate-1/2 rounded-full border-2 border-accent"
         style={{ left: x, top: y }}
       />
-      <div className="absolute z-2" style={place}>
+      <div data-floating="" className="absolute z-2" style={place}>
         {children}
       </div>
     </>

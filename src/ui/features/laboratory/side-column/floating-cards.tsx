@@ -97,7 +97,11 @@ function Float({
   });
 
   return (
-    <div ref={float} className="fixed z-20 w-64 overflow-y-auto rounded-lg bg-panel shadow-raised *:m-0! empty:hidden">
+    <div
+      ref={float}
+      data-floating=""
+      className="fixed z-20 w-64 overflow-y-auto rounded-lg bg-panel shadow-raised *:m-0! empty:hidden"
+    >
       {children}
     </div>
   );
