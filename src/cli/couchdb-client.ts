@@ -7,6 +7,7 @@ import { tryParseJson } from '../base/text/json-text';
 
 const TIMEOUT_SECONDS = 60;
 const MAX_RESPONSE_MIB = 256;
+/** How often a request is repeated while the server responds with 429. */
 const MAX_RETRIES = 4;
 const MAX_RETRY_SECONDS = 30;
 const EXAMPLE = 'such as http://localhost:5984/lists';

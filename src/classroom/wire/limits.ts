@@ -1,4 +1,4 @@
-// The limits of a live class. docs/teaching.md lists them for teachers.
+// The limits of a live class. docs/teaching.md lists those that a class can reach.
 
 export const MAX_ROOMS = 200;
 export const ROOM_LIFETIME_MS = 12 * 3_600_000;
@@ -6,6 +6,7 @@ export const MAX_STUDENTS = 600;
 /** The limit on joins per room. Removed students count, because their records stay in the room. */
 export const MAX_JOINS = 5 * MAX_STUDENTS;
 export const MAX_CONNECTIONS = 10_000;
+/** Guards the server against other clients. The messages of Ringside's own pages are smaller. */
 export const MAX_MESSAGE_BYTES = 64 * 1024;
 
 /** This limit is per student, not per address, because a whole class may share one address. */
