@@ -57,9 +57,7 @@ test('a task explains a miss from the run, can be retried, and counts as solved 
   await expect(page.getByRole('link', { name: 'Continue with chapter 2' })).toHaveAttribute('href', '#chapter=2');
 });
 
-test('a wrong answer to a chapter’s problem is explained, and new numbers complete the chapter', {
-  tag: '@nightly',
-}, async ({ page }) => {
+test('a wrong answer to a chapter’s problem is explained, and new numbers complete the chapter', async ({ page }) => {
   await page.goto('/#chapter=4/6');
   await expect(card(page)).toContainText('Scroll down to answer'); // visible on phones
   await enterAnswers(page, pointer('click'), ['A']);
@@ -169,7 +167,7 @@ test('a picture shows what decides its step, and no term that comes later', { ta
   await expect(page.locator('[data-ring] [data-part~=token]').filter({ hasText: /cairo\s*at\s8/ })).toBeVisible();
   await page.goto('/#chapter=1/2');
   await expect(page.getByRole('img', { name: /^One server/ })).toBeVisible();
-  await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key “price”');
+  await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key price');
   await expect(page.locator('[data-replica=n1]')).toHaveText('price = 10');
   await page.goto('/#chapter=8/2');
   await expect(page.getByRole('img', { name: 'A partition separates X from Y.' })).toBeVisible();

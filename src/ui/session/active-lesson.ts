@@ -103,8 +103,12 @@ export const hasSolvedEveryTask = ({ story, attempts }: ActiveLesson): boolean =
     return !isChecked || (wasMet && !wasShown);
   });
 
-/** The session storage key of the latest lesson's attempts. */
-export const ATTEMPTS_KEY = 'ringside.lesson';
+/**
+ * The session storage key of a lesson's attempts. The latest built-in lesson has its own, because its problems open
+ * their runs as lessons in links.
+ */
+export const attemptsKey = (lesson: Pick<ActiveLesson, 'hash'>): string =>
+  isBuiltInLesson(lesson) ? 'ringside.lesson' : 'ringside.linked-lesson';
 
 /** Moves are not replayed for another student, or in a lesson whose length shows that an update has rewritten it. */
 export const attemptsId = ({ hash, text }: Pick<ActiveLesson, 'hash' | 'text'>): string =>

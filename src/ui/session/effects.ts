@@ -17,7 +17,7 @@ import { withWork } from '../state/load-work';
 import { openRuns } from '../state/open-run';
 import { closeRun, labOf, setRunRoute, showRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
-import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, progressNameOf, stepRoute } from './active-lesson';
+import { type ActiveLesson, attemptsId, attemptsKey, progressNameOf, stepRoute } from './active-lesson';
 import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
 import { settleLoad } from './loads';
 import type { Dispatch, Effect, EffectOf } from './messages';
@@ -163,7 +163,7 @@ function animate({ run, from, to, slowness, captions }: EffectOf<'Animate'>): vo
 }
 
 function saveAttempts(lesson: ActiveLesson): void {
-  writeStored(ATTEMPTS_KEY, { lesson: attemptsId(lesson), attempts: [...lesson.attempts] }, 'sessionStorage');
+  writeStored(attemptsKey(lesson), { lesson: attemptsId(lesson), attempts: [...lesson.attempts] }, 'sessionStorage');
 }
 
 function saveCompletion(lesson: ActiveLesson): void {

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { MAX_MOVES, moveSchema } from '../../course/lessons/task-schema';
 import { readStored } from '../browser/local-storage';
-import { type ActiveLesson, ATTEMPTS_KEY, attemptsId } from './active-lesson';
+import { type ActiveLesson, attemptsId, attemptsKey } from './active-lesson';
 
 const attemptSchema = z.object({
   moves: z.array(moveSchema).max(MAX_MOVES).readonly(),
@@ -15,6 +15,6 @@ const attemptSchema = z.object({
 const storedSchema = z.object({ lesson: z.string(), attempts: z.array(z.tuple([z.int().min(0), attemptSchema])) });
 
 export function readAttempts(lesson: Pick<ActiveLesson, 'hash' | 'text'>): ActiveLesson['attempts'] {
-  const stored = readStored(ATTEMPTS_KEY, storedSchema, 'sessionStorage');
+  const stored = readStored(attemptsKey(lesson), storedSchema, 'sessionStorage');
   return new Map(stored?.lesson === attemptsId(lesson) ? stored.attempts : []);
 }
