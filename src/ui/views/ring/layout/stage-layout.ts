@@ -43,7 +43,7 @@ const STAGE_PX_PER_FONT_PX = { pair: 37, network: 40, ring: 46 };
 /** A stage whose font would have at least this size has a laptop's font. */
 const NEARLY_LAPTOP_FONT_PX = { network: 13.5, ring: 15 };
 /** In px at the default text size. */
-const TOOLBAR = { height: 48, smallHeight: 34, width: 420, noticeWidth: 260, noticeHeight: 42 };
+const TOOLBAR = { height: 48, smallHeight: 34, width: 420, titleWidth: 360, noticeWidth: 260, noticeHeight: 42 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 54, ratio: 1.2 };
 const MIN_LARGE_RING_PX = 130;
@@ -82,7 +82,8 @@ export function layoutStage(request: StageRequest): StageLayout {
   const belowTitle = hasTitle ? bar : margin;
   const belowNotices = request.hasIndicator ? TOOLBAR.noticeHeight * textScale : 0;
   const top = hasToolbar ? bar + margin / 2 : Math.max(belowTitle, belowNotices);
-  const notices = { x: 0, y: 0, width: TOOLBAR.noticeWidth * textScale, height: Math.min(top, bar) };
+  const cornerWidth = hasTitle && request.ring === 'none' ? TOOLBAR.titleWidth : TOOLBAR.noticeWidth;
+  const notices = { x: 0, y: 0, width: cornerWidth * textScale, height: Math.min(top, bar) };
   const toolbar = { x: width - TOOLBAR.width * textScale, y: 0, width: TOOLBAR.width * textScale, height: bar };
   const corners = [...(request.hasIndicator || hasTitle ? [notices] : []), ...(hasToolbar ? [toolbar] : [])];
 
