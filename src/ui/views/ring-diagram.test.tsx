@@ -201,6 +201,15 @@ describe('after the seat steps', () => {
     await expect.element(page.getByRole('dialog')).toHaveTextContent('next to the emergency exit');
   });
 
+  it('a get of siblings offers Why? after their values', async () => {
+    const lab = await labAfter(SEATS);
+    await lab.heal();
+    await lab.runFor(10_000);
+    await lab.client('phone').get(KEY, { r: 3 });
+    await show(lab);
+    expect(textOf('[data-ring-client=phone]')).toMatch(/2 siblings: ?D\d.*D\d.*Why\?$/);
+  });
+
   it('a rejected put offers Why?', async () => {
     await show(await labAfter({ ...SEATS, config: { consistency: 'cp' } }));
     expect(textOf('[data-ring-client=laptop]')).toMatch(/(unavailable|unknown) Why\?$/);

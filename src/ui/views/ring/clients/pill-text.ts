@@ -74,8 +74,9 @@ function paragraphsOf(client: ClientAnnotation, { isSpelledOut, hasWhy }: PillSt
   const isInSlots = quorum !== undefined && values === undefined && (tone === 'running' || response === 'ok');
   const slots = [...quorumWords(client), ...(isInSlots && isSpelledOut && tone === 'ok' ? leadIn : [])];
 
-  const [first = [], ...rest] = returned?.chips.map(whole) ?? [];
-  const read = rest.length === 0 ? [[...leadIn, ...first, ...why]] : [[...leadIn, ...why], first, ...rest];
+  const versions = returned?.chips.map(whole) ?? [];
+  const last = [...(versions.at(-1) ?? []), ...why];
+  const read = versions.length > 1 ? [leadIn, ...versions.slice(0, -1), last] : [[...leadIn, ...last]];
   const result = returned ? read : [isInSlots ? why : outcome];
   const action = [...title(returned ? '' : op), ...value];
   return [
