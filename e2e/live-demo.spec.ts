@@ -70,7 +70,7 @@ test('the via menu names the sides of a partition, and a blind put leaves the Va
   await expect(operations(page).last()).toContainText('ok');
   await clientTab(page, 'laptop').click();
   await putByHand(page, 'cart', '["ink"]');
-  await expect(client(page).getByRole('button', { name: 'use its value' })).toBeVisible();
+  await expect(client(page).getByRole('button', { name: 'use their merge' })).toBeVisible();
   await expect(client(page).getByLabel('Value')).toHaveValue('["ink"]');
 
   await inPage(page, (lab) => lab.partition([['n1', 'n4']]).then(() => lab.kill('n5')));

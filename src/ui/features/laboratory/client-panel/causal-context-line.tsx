@@ -24,7 +24,8 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const canAct = useCanAct();
   if (useIsRestoring(useLab())) return null; // the contexts come back with the history
 
-  const hasSiblings = !form.blind && known !== undefined && returnedVersions(known).length > 1;
+  const gotSiblings = known !== undefined && returnedVersions(known).length > 1;
+  const hasSiblings = gotSiblings && !form.blind;
   const hasRead = known !== undefined && form.given?.request === known.request;
   const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
   const text = describeCausalContext({
@@ -52,7 +53,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
         <>
           {' · '}
           <Button look="link" title="Copies it into the Value box" onClick={() => changeForm(name, adoptLastValue)}>
-            use its value
+            {gotSiblings ? 'use their merge' : 'use its value'}
           </Button>
         </>
       )}
