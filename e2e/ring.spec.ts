@@ -179,7 +179,9 @@ test('of 16 nodes, the key’s replicas name its version on their tiles, and the
   const other = ['n1', 'n2', 'n3', 'n4'].find((node) => !names.includes(node)) ?? '';
   await page.getByRole('button', { name: 'All nodes' }).press('Enter');
   await page.getByRole('menuitem', { name: new RegExp(`^${other} `) }).press('Enter');
-  await nodeRow(page, other).getByRole('button', { name: 'Crash' }).press('Enter');
+  await expect(page.getByRole('region', { name: `Values on ${other}` })).toBeVisible();
+  const list = page.getByRole('navigation', { name: 'Cluster as a list' });
+  await list.getByRole('button', { name: `Crash ${other}`, exact: true }).press('Enter');
   await expect(ringNode(page, other)).toHaveAttribute('data-state', 'dead');
 });
 
