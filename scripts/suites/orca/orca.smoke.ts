@@ -112,7 +112,7 @@ test('chapter 3 can be completed by ear, in browse mode', async () => {
 test('chapter 10 can be completed by ear', async () => {
   const { hear, activate, press } = await listenTo(`${site}#chapter=10`);
 
-  await hear('Waiting for a dead node slows puts');
+  await hear('each node raises its own heartbeat counter');
   await activate('Run two turns');
   await hear('Next push button', 'It now sends its table to n4');
   await press('space');
