@@ -45,6 +45,7 @@ function build() {
   for (const config of ['vite.config.ts', 'scripts/build/vite/student.config.ts']) {
     const run = spawnSync(process.execPath, [vite, 'build', '--config', config, '--logLevel', 'warn'], {
       cwd: root,
+      env: { ...process.env, NODE_ENV: 'production' }, // Vitest's `test` would leave a development build in dist/
       stdio: ['ignore', 'inherit', 'inherit'],
     });
     if (run.status !== 0) return false;
