@@ -16,6 +16,7 @@ import type { Plan } from '../../swarm/plan';
 import { type PlanOutcome, runPlan } from '../../swarm/run-plan';
 import { savedPlan } from '../../swarm/testing/saved-plans';
 import { covers, versionId } from '../../trace/events/causality';
+import type { Dot, LabEvent } from '../../trace/events/event';
 import { faultsOfNode, isGone, stopsNode } from '../../trace/facts/faults';
 import { LAG_TEXTS, lagText, responseStatus } from '../../trace/facts/replicas';
 import { isLoss, KeyFates, lossTimeOf, lostWrites } from '../../trace/facts/write-fate';
@@ -107,6 +108,21 @@ function replay({ events }: PlanOutcome) {
   return { view, mishaps: [...mishaps.values()] };
 }
 
+/**
+ * Whether a write has seen the version by the time `now`. A node that has purged its own tombstone has seen it too, and
+ * the clock of its next write covers it (rule 15).
+ */
+function isSuperseded(dot: Dot, eventsOfKey: readonly LabEvent[], now: number): boolean {
+  const isIn = (dots: readonly Dot[]) => dots.some((one) => versionId(one) === versionId(dot));
+  const purgedBy = new Set<string>();
+  return eventsOfKey.some((event) => {
+    if (event.kind === 'TombstoneReaped' && isIn(event.dots)) purgedBy.add(event.node);
+    if (event.kind !== 'VersionMinted' || event.at > now) return false;
+
+    return covers(event.context, dot) || isIn(event.replaced) || (purgedBy.has(event.node) && covers(event.clock, dot));
+  });
+}
+
 /** The views are compared at this many moments per key and status. */
 const MOMENTS = 4;
 
@@ -116,7 +132,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
   trace.append(events);
   const story = new StoryEvents(trace, [key]);
   const keepsSiblings = settings.consistency !== 'cp' && settings.conflicts !== 'last-write-wins';
-  const minted = events.filter((event) => event.kind === 'VersionMinted').filter((event) => event.key === key);
+  const ofKey = events.filter((event) => 'key' in event && event.key === key);
   const repairs = beatsOf(events, { key }).filter((beat) => beat.kind === 'read-repair-sent' && beat.key === key);
 
   const compared = new Map<string, number>();
@@ -132,11 +148,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     const check = (holds: boolean, what: string) =>
       holds || errors.push(`event ${index}: Messages has ${node} as ${held.status} for ${key}, but ${what}`);
     if (held.status === 'stale' && keepsSiblings) {
-      const isSeen = ({ dot }: (typeof held.versions)[number]) =>
-        minted.some(
-          ({ at, context, replaced }) =>
-            at <= event.at && (covers(context, dot) || replaced.some((one) => versionId(one) === versionId(dot))),
-        );
+      const isSeen = ({ dot }: (typeof held.versions)[number]) => isSuperseded(dot, ofKey, event.at);
       check(held.versions.every(isSeen), 'no write has seen its version');
     }
 
@@ -285,11 +297,23 @@ it.each([
   'an expired node restarts',
   'a hint outlives a purge',
   'a new write follows an early purge',
+  'a tombstone returns after its purge and a new write',
   'a register’s last write is outranked',
   'a load discards an earlier write',
   'an unacknowledged successor is lost on its way',
 ])('the views agree when %s', (name) => {
   expect(findDisagreements(savedPlan(name), new Set())).toEqual([]);
+});
+
+it('a tombstone that no write has read counts as superseded only after its purge and a new write', () => {
+  const { events } = runPlan(savedPlan('a tombstone returns after its purge and a new write'));
+  const ofKey = events.filter((event) => 'key' in event && event.key === 'purged 3');
+  const [, deletion, put] = ofKey.filter((event) => event.kind === 'VersionMinted');
+  const withoutPurges = ofKey.filter(({ kind }) => kind !== 'TombstoneReaped');
+
+  expect(isSuperseded(deletion.dot, ofKey, put.at)).toBe(true);
+  expect(isSuperseded(deletion.dot, ofKey, put.at - 1)).toBe(false);
+  expect(isSuperseded(deletion.dot, withoutPurges, put.at)).toBe(false);
 });
 
 describe('the fates of the writes in a swarm run', { tags: 'nightly' }, () => {
