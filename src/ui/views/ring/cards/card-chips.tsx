@@ -64,7 +64,7 @@ const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
 
 function HeldValue({ value, content }: { readonly value: LabelledValue; readonly content: CardContent }) {
   const { node, keyName, hasStamps } = content;
-  const { status, word, stacked, id, isWrapped } = value;
+  const { status, word, stacked, id, isWrapped, isOfLoad } = value;
   const attributes = {
     [holderAttribute(value)]: node,
     'data-status': status,
@@ -72,8 +72,9 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
   };
   const count = stacked && <span className={`shrink-0 ${SMALL_TEXT}`}> +{stacked}</span>;
 
+  const arrival = isOfLoad ? '' : SETTLES;
   const look =
-    id === undefined ? `${OUTDATED} border-line-strong! font-normal! text-ink-2!` : (LOOKS[status] ?? SETTLES);
+    id === undefined ? `${OUTDATED} border-line-strong! font-normal! text-ink-2!` : (LOOKS[status] ?? arrival);
   const isBad = status === 'conflict' || status === 'lost';
   return (
     <ValueChip

@@ -115,3 +115,20 @@ it('an old value names its key only if the current value has room to', async () 
   ]);
   await lab.close();
 });
+
+it('marks the values of a load, which are not animated, and no others', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.load({ clients: 1, durationMs: 100, reads: 0, keys: 1 });
+  await lab.put(KEY, 'pen', { w: 3 });
+  await lab.runFor(500);
+  const view = lab.trace.latest();
+  const marksOf = (key: string) =>
+    [...view.nodes.keys()]
+      .flatMap((node) => cardValues(view, key, node, false, { lines: 3, fits: () => true, naming: 'value' }).flat())
+      .map(({ isOfLoad = false }) => isOfLoad);
+
+  expect([...view.versions.keys()].map(marksOf)).toEqual([
+    [true, true, true],
+    [false, false, false],
+  ]);
+});

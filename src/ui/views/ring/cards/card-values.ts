@@ -1,6 +1,7 @@
 // The chips on a node's card: its replica's versions of the selected key, its hints, and values that it no longer stores.
 
 import type { NodeId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { ValueSummary } from '../../../../trace/events/event';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
 import { literalLabel, wholeLabel } from '../../../../trace/text/value-label';
@@ -24,6 +25,8 @@ export interface CardValue extends Chip {
   readonly id: string | undefined;
   /** The number of older versions that are stacked beneath this one. */
   readonly stacked?: number;
+  /** A load wrote it. Such values arrive too often to be animated. */
+  readonly isOfLoad?: boolean;
   /** The value takes two lines of text. */
   readonly isWrapped?: boolean;
   /** For a hint, the nodes that it is meant for. */
@@ -85,7 +88,12 @@ export function cardValues(
     state.siblings.every((sibling) => sibling.value === undefined || fitsWithKey(versionChip(view, key, sibling)));
 
   const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
-    const chip = { ...versionChip(view, key, version), id: version.id };
+    const { id, request } = version;
+    const chip = {
+      ...versionChip(view, key, version),
+      id,
+      ...(request && isLoadRequest(request) && { isOfLoad: true }),
+    };
     if (naming === 'version') return onlyName(chip);
     if (mayNameKey && showsKey && version.value !== undefined && fitsWithKey(chip))
       return { ...onlyValue(chip), short: plainText(withKey(chip)) };
