@@ -2,7 +2,7 @@
 // what the ring, Messages, Versions and the caption say about each replica.
 // @module-tag long
 
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { isLoadRequest } from '../../base/load-request-ids';
@@ -310,6 +310,7 @@ it('a tombstone that no write has read counts as superseded only after its purge
   const ofKey = events.filter((event) => 'key' in event && event.key === 'purged 3');
   const [, deletion, put] = ofKey.filter((event) => event.kind === 'VersionMinted');
   const withoutPurges = ofKey.filter(({ kind }) => kind !== 'TombstoneReaped');
+  assert(deletion !== undefined && put !== undefined);
 
   expect(isSuperseded(deletion.dot, ofKey, put.at)).toBe(true);
   expect(isSuperseded(deletion.dot, ofKey, put.at - 1)).toBe(false);

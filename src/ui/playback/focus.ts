@@ -127,7 +127,7 @@ function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Fol
   if (key === undefined) return focus;
 
   // A request selects its key. If that key was on display without being named, the caption has no change to report.
-  const isOnDisplay = focus.named.key === undefined && key === focus.subject.key;
+  const isOnDisplay = focus.named.key === undefined && key === focus.subject?.key;
   return chooseKey(isOnDisplay ? { ...focus, keyAtCaption: key } : focus, key, now);
 }
 
