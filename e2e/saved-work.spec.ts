@@ -15,6 +15,10 @@ const click = (page: Page, name: string) => card(page).getByRole('button', { nam
 async function solve(page: Page): Promise<void> {
   await page.goto('/#exercise=two-truths');
   await expect(card(page)).toContainText('0 commands · target 3');
+  await writeAndReadSiblings(page);
+}
+
+async function writeAndReadSiblings(page: Page): Promise<void> {
   await inPage(page, async (lab) => {
     await lab.speed(2);
     await lab.client('phone').put('cart', ['pen']);
@@ -50,6 +54,27 @@ test('an exercise solution is kept after moving to the next exercise, restarting
   await click(page, 'Open solution');
   await expect(card(page)).toBeHidden();
   expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(3);
+});
+
+test('a solved exercise is in the stored progress before the card says so', async ({ page }) => {
+  await page.goto('/#exercise=two-truths');
+  await expect(card(page)).toContainText('0 commands');
+  const watch = await page.evaluateHandle(async () => {
+    const opening = indexedDB.open('ringside-work');
+    await new Promise((resolve) => opening.addEventListener('success', resolve));
+    const progress = new Promise((resolve) => {
+      new MutationObserver((_, observer) => {
+        if (!document.body.textContent.includes('Solved.')) return;
+        observer.disconnect();
+        // This read does not see a write that begins after it.
+        const read = opening.result.transaction('documents').objectStore('documents').get('progress');
+        read.addEventListener('success', () => resolve(read.result?.value));
+      }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    });
+    return { progress };
+  });
+  await writeAndReadSiblings(page);
+  expect(await watch.evaluate(({ progress }) => progress)).toMatchObject({ exercises: { 'two-truths': 3 } });
 });
 
 test(

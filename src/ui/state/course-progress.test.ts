@@ -27,9 +27,9 @@ describe('course progress', () => {
   it('records each lesson once and keeps the lowest command count per exercise', () => {
     markLessonDone('consistent-hashing');
     markLessonDone('consistent-hashing');
-    markExerciseSolved('two-truths', { commands: 6 });
-    markExerciseSolved('two-truths', { commands: 5 });
-    markExerciseSolved('two-truths', { commands: 9 });
+    void markExerciseSolved('two-truths', { commands: 6 });
+    void markExerciseSolved('two-truths', { commands: 5 });
+    void markExerciseSolved('two-truths', { commands: 9 });
     expect(useProgress.getState()).toEqual({
       ...NO_PROGRESS,
       lessons: ['consistent-hashing'],
@@ -39,7 +39,7 @@ describe('course progress', () => {
 
   it('exports to a file and merges on import', () => {
     markLessonDone('consistent-hashing');
-    markExerciseSolved('two-truths', { commands: 6 });
+    void markExerciseSolved('two-truths', { commands: 6 });
     const file = serializeProgress(useProgress.getState());
     useProgress.setState({ lessons: ['virtual-nodes'], exercises: { 'two-truths': 4 } });
     importProgress(file);

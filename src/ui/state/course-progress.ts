@@ -66,20 +66,18 @@ export const enrolmentsWithLesson = (lesson: string): readonly Enrolment[] =>
 /** The student may have enrolled for a lesson's assignment under another id than they signed in with. */
 function addLessonProgress(lesson: string, more: Partial<Progress>): void {
   addProgress(more);
-  for (const { owner } of enrolmentsWithLesson(lesson)) if (owner !== useOwner.getState()) addProgressOf(owner, more);
+  for (const { owner } of enrolmentsWithLesson(lesson))
+    if (owner !== useOwner.getState()) void addProgressOf(owner, more);
 }
 
 export const markLessonDone = (lesson: string): void => addLessonProgress(lesson, { lessons: [lesson] });
 
-export function markExerciseSolved(
+/** Shows the progress at once, and resolves when it is stored. Never rejects. */
+export const markExerciseSolved = (
   exercise: string,
   solved: { readonly commands: number },
   owner = useOwner.getState(),
-): void {
-  const more = { exercises: { [exercise]: solved.commands } };
-  if (owner === useOwner.getState()) addProgress(more);
-  else addProgressOf(owner, more);
-}
+): Promise<void> => addProgressOf(owner, { exercises: { [exercise]: solved.commands } });
 
 /** A solved task stays solved. */
 export const markTask = (lesson: string, result: Progress['tasks'][string]): void =>
@@ -129,8 +127,8 @@ function addProgress(more: Partial<Progress>): void {
   storedProgress.set(mergeProgress(storedProgress.value, { ...NO_PROGRESS, ...more }));
 }
 
-function addProgressOf(owner: string, more: Partial<Progress>): void {
-  void storedProgress.of(owner).add({ ...NO_PROGRESS, ...more });
+function addProgressOf(owner: string, more: Partial<Progress>): Promise<void> {
+  return storedProgress.of(owner).add({ ...NO_PROGRESS, ...more });
 }
 
 function mergeProgress(one: Progress, other: Progress): Progress {

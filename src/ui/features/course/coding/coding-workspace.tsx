@@ -53,10 +53,10 @@ function errorMarker(result: CheckedCode | undefined) {
 
 export function CodingWorkspace({ exercise, owner, hints, isAssigned, dialogs }: CodingWorkspaceProps) {
   const { code, edit, update } = useSavedCode(exercise, owner);
-  const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, owner, (passing) => {
-    markExerciseSolved(exercise.name, { commands: 0 }, owner);
-    return update({ solution: passing });
-  });
+  const saveSolution = async (passing: string): Promise<void> => {
+    await Promise.all([update({ solution: passing }), markExerciseSolved(exercise.name, { commands: 0 }, owner)]);
+  };
+  const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, owner, saveSolution);
   const current = result?.source === code?.source ? result : undefined;
   const mark = useMemo(() => errorMarker(current), [current]);
   const shown = useRuns(shownRun);

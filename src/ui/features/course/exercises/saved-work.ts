@@ -83,7 +83,7 @@ export function solutionSaver(task: Task): (solution: Solution) => Promise<void>
     const { name } = task.exercise;
     const commands = countCommands(work);
     await stored.add({ solution: { name, commands, result: resultFileText('', work, grade) } });
-    markExerciseSolved(name, { commands }, owner);
+    await markExerciseSolved(name, { commands }, owner);
   };
 }
 

@@ -42,12 +42,12 @@ export function CoursePage() {
     if (owner !== NO_STUDENT && !isHeir(owner)) return;
 
     void legacySolutions.readAll().then((solutions) => {
-      for (const solution of solutions) markExerciseSolved(solution.name, solution);
+      for (const solution of solutions) void markExerciseSolved(solution.name, solution);
     });
     for (const { name } of CODING_EXERCISES)
-      void readLegacyCode(name).then(
-        (code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }),
-      );
+      void readLegacyCode(name).then((code) => {
+        if (code?.solution !== undefined) void markExerciseSolved(name, { commands: 0 });
+      });
   }, []);
 
   const done = useProgress((progress) => progress.lessons);
