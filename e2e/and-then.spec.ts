@@ -14,6 +14,7 @@ import {
   putByHand,
   runCommand,
   showTab,
+  waitForWorkspace,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -186,6 +187,7 @@ test('a reload names the queued requests that it discards', async ({ page }) => 
   for (const value of ['Alice', 'Bob']) await putByHand(page, 'seat', value);
   await expect(next(page)).toContainText('Next: phone’s put of “Bob”');
 
+  await waitForWorkspace(page);
   await page.reload();
   await expect(page.getByText('Never sent, because the page was reloaded: phone’s put of “Bob”.')).toBeVisible();
 });

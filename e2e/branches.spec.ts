@@ -12,6 +12,7 @@ import {
   putByHand,
   runCommand,
   toast,
+  waitForWorkspace,
   withPlayerOptions,
 } from './support/lab-page';
 import { expectOpenRuns, runsButton, showOpenRun } from './support/runs';
@@ -180,6 +181,7 @@ test.describe(() => {
     await undoTypo(page);
     await page.goto('/#chapter=3/2');
     await expect(page.locator('.lesson-stage')).toBeVisible();
+    await waitForWorkspace(page);
     await page.reload();
     await expect(page.locator('.lesson-stage')).toBeVisible();
     await page.goto('/#cluster');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { compare } from '../src/analysis/comparison/compare';
 import { seriousViolations } from './support/accessibility';
-import { inPage, openPage, openQuiet, toast } from './support/lab-page';
+import { inPage, openPage, openQuiet, toast, waitForWorkspace } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ viewport: { width: 1366, height: 650 } });
@@ -107,6 +107,7 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
 
   await figure(page, 0, 'staleReads').click();
   await expect(page.getByRole('region', { name: 'Selected request' })).toContainText('stale read');
+  await waitForWorkspace(page);
   await page.reload();
   await expect(page.getByRole('region', { name: 'Selected request' })).toContainText('stale read');
   await page.goBack();

@@ -15,6 +15,7 @@ import {
   runCommand,
   stageView,
   toast,
+  waitForWorkspace,
 } from './support/lab-page';
 import { expectOpenRuns, showOpenRun } from './support/runs';
 import { seeds } from './support/samples';
@@ -41,6 +42,7 @@ async function openPaused(page: Page, seed: number): Promise<void> {
 }
 
 async function reload(page: Page): Promise<void> {
+  await waitForWorkspace(page);
   await page.reload();
   await expect.poll(() => inPage(page, (lab: Lab | undefined) => lab?.events({ from: 0 })[0]?.at)).toBe(0);
 }
@@ -208,6 +210,7 @@ test('a reload returns to the displayed branch, with its name, its own commands 
   await runCommand(page, 'Crash n2');
   await inPage(page, (lab) => lab.runFor(1000));
   const hash = await inPage(page, (lab) => lab.traceHash());
+  await waitForWorkspace(page);
   for (const _ of [1, 2]) {
     await page.reload();
     await expect(strip(page).getByLabel('Name of this run')).toHaveValue('what if');
@@ -218,6 +221,7 @@ test('a reload returns to the displayed branch, with its name, its own commands 
   await runCommand(page, 'Undo last fault');
   await expect(toast(page).filter({ hasText: 'Undone: crash n2' })).toBeVisible();
 
+  await waitForWorkspace(page);
   await page.evaluate(() => addEventListener('pagehide', () => sessionStorage.removeItem('ringside.workspace-runs')));
   await page.reload();
   await expect(toast(page)).toHaveText(/^The run “what if” could not be reopened/);
@@ -236,6 +240,7 @@ test('a tab that is discarded while hidden keeps its branch and its form', { tag
   await runCommand(page, 'Branch from here');
   await strip(page).getByLabel('Name of this run').fill('what if');
   await runCommand(page, 'Crash n2');
+  await waitForWorkspace(page);
   await page.evaluate(() => {
     Object.defineProperty(document, 'hidden', { value: true });
     document.dispatchEvent(new Event('visibilitychange'));

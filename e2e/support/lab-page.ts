@@ -53,6 +53,11 @@ export async function createLab(page: Page, config: SettingsInput, options: Crea
   await expect(page.locator('[data-ring] [data-node]')).toHaveCount(nodes);
 }
 
+/** A page saves its open runs, playback and selection for a reload only once its workspace has loaded. */
+export async function waitForWorkspace(page: Page): Promise<void> {
+  await page.waitForFunction(() => performance.getEntriesByName('workspace-ready').length > 0);
+}
+
 /**
  * Runs `work` in the page, which does not take it for a program. It must not capture outer variables; `given` is passed
  * as JSON.

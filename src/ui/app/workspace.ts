@@ -104,6 +104,7 @@ export async function resumeWorkspace(): Promise<void> {
   // Added only now, so that a reload during the restore keeps the complete record.
   onPageHidden(save);
   recordViews();
+  performance.mark('workspace-ready'); // page tests wait for this before they reload
 }
 
 function save(): void {
