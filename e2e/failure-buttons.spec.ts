@@ -8,6 +8,7 @@ test.use({ allowedErrors: new RegExp(`Failed to load resource|worker failed|out 
 
 const NODES = 3;
 const CONDUCTOR = '**/conductor.worker-*';
+const LAZY_SCRIPTS = /\/(course-page|lesson-sources)-/;
 /** A cluster of the first release, which the page moves into a journal when it opens it. */
 const OLD_RECORD = clusterRecord('workers', { nodes: NODES });
 
@@ -41,6 +42,18 @@ async function failToStart(page: Page): Promise<Locator> {
   return error;
 }
 
+/** Opens the course or a lesson without its script, which the server has again once `inDialog` has ended. */
+async function failToDownload(page: Page, address: string, inDialog?: (dialog: Locator) => Promise<void>) {
+  await page.goto('/blank');
+  await page.route(LAZY_SCRIPTS, (route) => route.abort());
+  await page.goto(address);
+  const dialog = page.getByRole('alertdialog', { name: 'Part of Ringside could not be loaded' });
+  await dialog.waitFor();
+  await inDialog?.(dialog);
+  await page.unroute(LAZY_SCRIPTS);
+  return dialog;
+}
+
 /** Leaves `page` as the second tab of a cluster. */
 async function loseToOtherTab(page: Page): Promise<void> {
   const other = await page.context().newPage();
@@ -67,6 +80,8 @@ interface Failure {
   readonly buttons: readonly string[];
   /** A node that has crashed is still down after a reload. */
   readonly staysDown?: boolean;
+  /** The failure is on another page than the cluster's. */
+  readonly isElsewhere?: boolean;
   /** Returns the element that has the buttons. */
   provoke(page: Page): Promise<Locator>;
 }
@@ -132,17 +147,55 @@ const FAILURES: Readonly<Record<string, Failure>> = {
       return error;
     },
   },
+  'a download has failed': {
+    buttons: ['Retry', 'Cancel'],
+    isElsewhere: true,
+    provoke: (page) => failToDownload(page, '/#lessons'),
+  },
+  'a download has failed in an embed': {
+    buttons: ['Retry', 'Cancel'],
+    isElsewhere: true,
+    provoke: (page) => failToDownload(page, '/?embed#lesson=hint-expiry'),
+  },
+  'a download has failed twice': {
+    buttons: ['Retry', 'Open in a new tab', 'Cancel'],
+    isElsewhere: true,
+    provoke: (page) =>
+      failToDownload(page, '/#lessons', async (dialog) => {
+        await button(dialog, 'Retry').click();
+        await expect(dialog).toContainText('The retry failed too');
+      }),
+  },
+  'a download was cancelled': {
+    buttons: ['Retry loading'],
+    isElsewhere: true,
+    async provoke(page) {
+      await failToDownload(page, '/#lessons', (dialog) => button(dialog, 'Cancel').click());
+      return button(page, 'Retry loading').locator('..');
+    },
+  },
+  'a problem cannot be opened': {
+    buttons: ['Course'],
+    isElsewhere: true,
+    async provoke(page) {
+      await page.goto('/#problem=no-such-problem');
+      return notice(page, 'This problem cannot be opened');
+    },
+  },
 };
 
 /** Presses the button and waits for its effect. */
 async function press(page: Page, failure: Locator, name: string): Promise<void> {
   const download = name.startsWith('Save') ? page.waitForEvent('download') : undefined;
+  const tab = name === 'Open in a new tab' ? page.waitForEvent('popup') : undefined;
   await button(failure, name).click();
 
   if (name === 'New cluster…') {
     await expect(page.getByRole('dialog')).toContainText('erases its disks');
     await button(page, 'Cancel').click();
   } else if (download !== undefined) await download;
+  else if (tab !== undefined)
+    await expect((await tab).getByRole('link', { name: 'Start with chapter 1' })).toBeVisible();
   else await expect(failure).toBeHidden();
 
   if (name === 'Run as Simulation') {
@@ -152,7 +205,7 @@ async function press(page: Page, failure: Locator, name: string): Promise<void> 
   }
 }
 
-for (const [what, { buttons, staysDown, provoke }] of Object.entries(FAILURES)) {
+for (const [what, { buttons, staysDown, isElsewhere, provoke }] of Object.entries(FAILURES)) {
   for (const name of buttons) {
     const tag = name === 'Run as Simulation' ? [] : ['@nightly'];
 
@@ -172,6 +225,7 @@ for (const [what, { buttons, staysDown, provoke }] of Object.entries(FAILURES)) 
 
       for (const other of context.pages()) if (other !== page) await other.close();
       await page.reload();
+      if (isElsewhere) await page.goto('/');
       if (staysDown) await restartNodes(page);
       await expectCluster(page);
       const read = await inPage(page, (lab) => lab.speed('max').then(() => lab.get('cart')));
