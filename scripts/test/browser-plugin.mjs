@@ -60,6 +60,9 @@ async function bundle(file) {
     logLevel: 'error',
     plugins: [servedWorkers],
     resolve: RESETTABLE_STORES,
+    // The page's build of React. The development build records a stack trace for every element.
+    define: { 'process.env.NODE_ENV': '"production"' },
+    oxc: { jsx: { development: false } },
     build: {
       write: false,
       minify: false,
