@@ -7,6 +7,7 @@ import {
   type Computer,
   enter,
   expectName,
+  expectSignIn,
   fieldOf,
   KINDS,
   LINK,
@@ -108,6 +109,7 @@ test('a student keeps the id of each assignment, and its items earn points under
   await enter(first.page, newStudent('Ann', 'a2'));
   await button(first.page, 'Correct my id').click();
   await expectName(first.page, newStudent('Ann', 'a2'));
+  await expectSignIn(second, newStudent('Ann', 'a2'));
 
   await computer.type(second, 'code');
   await computer.solve(second, 'lesson');

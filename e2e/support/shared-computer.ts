@@ -62,6 +62,13 @@ function itemAt(page: Page): Kind | undefined {
 export const expectName = (page: Page, { name, id }: Student): Promise<void> =>
   expect(page.locator('[data-student]'), 'the student whom the page names').toContainText(`${name} (${id})`);
 
+/** Waits until a tab has heard that `student` signed in elsewhere. It leaves any item that it has opened by then. */
+export async function expectSignIn(tab: Tab, { id }: Student): Promise<void> {
+  await expect(tab.page.getByText(`(${id}) signed in from another tab`).first()).toBeVisible();
+  await expect.poll(() => itemAt(tab.page), 'the other tab’s item').toBeUndefined();
+  tab.item = undefined;
+}
+
 export async function openOverview(tab: Tab): Promise<void> {
   if (!isOverview(tab.page)) await tab.page.evaluate((hash) => location.assign(hash), LINK);
   tab.item = undefined;
@@ -395,11 +402,7 @@ export class Computer {
 
     const isSwitch = student !== this.student;
     this.student = student;
-    for (const other of isSwitch ? this.tabs.filter((each) => each !== tab) : []) {
-      await expect(other.page.getByText(`(${student.id}) signed in from another tab`).first()).toBeVisible();
-      await expect.poll(() => itemAt(other.page), 'the other tab’s item').toBeUndefined();
-      other.item = undefined;
-    }
+    for (const other of isSwitch ? this.tabs.filter((each) => each !== tab) : []) await expectSignIn(other, student);
   }
 
   /** Adds work to the student who is signed in. Wherever it replaces their text, they take the way back. */
