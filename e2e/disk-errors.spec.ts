@@ -71,6 +71,7 @@ test('a node with a corrupt log is rebuilt from other replicas, and its damaged 
     for (let i = 0; i < 10; i++) await lab.put(`k${i}`, `value ${i}`);
     await lab.whenIdle();
   });
+  await inPage(page, (lab) => lab.speed(2));
   const before = await inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys);
   await showTab(page, 'Storage');
   await page.getByRole('button', { name: 'Show n1' }).click();

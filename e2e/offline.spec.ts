@@ -8,7 +8,7 @@ import { CHAPTERS } from '../src/course/content/lessons/chapters';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type DeployedSite, deploySite } from './support/deployed-site';
-import { inPage, liveNodes, toast } from './support/lab-page';
+import { inPage, liveNodes, slowDown, toast } from './support/lab-page';
 import { HAS_ALL_LESSONS } from './support/samples';
 import { test as base, expect } from './support/test';
 
@@ -103,7 +103,7 @@ test('an update is offered, and an open tab keeps working on the old version unt
   site,
 }) => {
   await visit(page, site, '');
-  await inPage(page, (lab) => lab.speed(2));
+  await slowDown(page);
   site.deploy('v2');
   await returnToTab(page);
   await expect(toast(page)).toContainText('A new version of Ringside is available');

@@ -1,5 +1,15 @@
 // Two tabs on one cluster: one owns it, and the other watches or takes over.
-import { client, inPage, liveNodes, openPage, operations, putByHand, ringNode, toast } from './support/lab-page';
+import {
+  client,
+  inPage,
+  liveNodes,
+  openPage,
+  operations,
+  putByHand,
+  ringNode,
+  slowDown,
+  toast,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
 const TAKEN = 'This cluster runs in another tab';
@@ -9,8 +19,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   context,
 }) => {
   await openPage(first);
-  // Both tabs draw all gossip, which at a higher speed takes more CPU time than a busy machine has.
-  await inPage(first, (lab) => lab.speed(0.1));
+  await slowDown(first);
   await putByHand(first, 'before', '1');
   await expect(operations(first).last()).toContainText('ok · 2 acks (W=2)');
   const second = await context.newPage();
@@ -43,7 +52,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(second.getByRole('status').filter({ hasText: 'watching' })).toBeHidden();
   await expect(liveNodes(second)).toHaveCount(4); // n4 is still down
   await second.waitForFunction(() => window.ringside !== undefined);
-  await inPage(second, (lab) => lab.speed('max'));
+  await slowDown(second);
   const found = await inPage(second, async (lab) => [
     (await lab.get('before')).siblings,
     (await lab.get('shared')).siblings,
@@ -64,7 +73,7 @@ test('taking over the cluster immediately stops the other tab, which can take it
   context,
 }) => {
   await openPage(first);
-  await inPage(first, (lab) => lab.speed('max'));
+  await slowDown(first);
   await inPage(first, (lab) => lab.put('k', 'one'));
   const second = await context.newPage();
   await second.goto('/');
@@ -83,7 +92,7 @@ test('a read-only tab reports that the owning tab has closed, and takes over the
   tag: '@nightly',
 }, async ({ page: first, context }) => {
   await openPage(first);
-  await inPage(first, (lab) => lab.speed('max'));
+  await slowDown(first);
   await inPage(first, (lab) => lab.put('k', 'left behind'));
   const second = await context.newPage();
   await second.goto('/');
@@ -117,7 +126,7 @@ test('a waiting tab takes over when the owning tab closes, but not when the owni
   tag: '@nightly',
 }, async ({ page: first, context }) => {
   await openPage(first);
-  await inPage(first, (lab) => lab.speed('max'));
+  await slowDown(first);
   await inPage(first, (lab) => lab.put('k', 'left behind'));
   const second = await context.newPage();
   await second.goto('/');
@@ -137,7 +146,7 @@ test('a tab whose Web Lock is revoked reacquires it and keeps its data', { tag: 
   context,
 }) => {
   await openPage(first);
-  await inPage(first, (lab) => lab.speed('max'));
+  await slowDown(first);
   await inPage(first, (lab) => lab.put('k', 'still here'));
   const before = await inPage(first, (lab) => lab.view('cluster').session);
   const other = await context.newPage();

@@ -1,6 +1,6 @@
 // Background workers that fail to load: the failure is reported, and the cluster keeps working.
 import { readdirSync, readFileSync } from 'node:fs';
-import { guaranteeIndicator, inPage, liveNodes, openPage, openQuiet, toast } from './support/lab-page';
+import { guaranteeIndicator, inPage, liveNodes, openPage, openQuiet, slowDown, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ allowedErrors: /Failed to load resource|history worker failed/ });
@@ -55,6 +55,7 @@ test.describe('with a bug planted in the protocol', () => {
       await lab.put('planted', 'ink', { via });
       return { node: via, seed: lab.seed };
     });
+    await slowDown(page);
 
     const banner = page
       .getByRole('alert')

@@ -53,6 +53,9 @@ export async function createLab(page: Page, config: SettingsInput, options: Crea
   await expect(page.locator('[data-ring] [data-node]')).toHaveCount(nodes);
 }
 
+/** A playing cluster uses CPU time in proportion to its speed, also while a test works with the page. */
+export const slowDown = (page: Page): Promise<void> => inPage(page, (lab) => lab.speed(0.1));
+
 /** A page saves its open runs, playback and selection for a reload only once its workspace has loaded. */
 export async function waitForWorkspace(page: Page): Promise<void> {
   await page.waitForFunction(() => performance.getEntriesByName('workspace-ready').length > 0);
