@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import tailwindcss from '@tailwindcss/vite';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
@@ -8,6 +9,10 @@ import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { browserBundles, RESETTABLE_STORES } from './scripts/test/browser-plugin.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
 import { TAG_FILTERS } from './scripts/test/stages.mjs';
+
+// Node 20 spends a quarter of a long run optimizing the same functions again, as new kinds of events reach them. With a
+// larger budget it waits longer before it does. The flag applies to all threads, and later versions do not have it.
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1500000');
 
 type Sweeps = 'whole' | 'sample';
 
