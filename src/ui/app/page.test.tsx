@@ -2,12 +2,13 @@
 // The frame of the page: notices, Undo, navigation and the focus on arrival.
 
 import { type ReactNode, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Locator, page, userEvent } from 'vitest/browser';
 import { validateScenario } from '../../analysis/comparison/comparison';
 import { nodeId } from '../../base/ids';
 import { createActions } from '../actions/actions';
-import { currentHash, navigate } from '../browser/address';
+import { currentHash, navigate, replaceHash } from '../browser/address';
 import { lazyComponent } from '../browser/lazy-component';
 import { ask } from '../browser/question-toast';
 import { toast } from '../browser/toast';
@@ -15,7 +16,9 @@ import { ArrivalHeading } from '../components/arrival-heading';
 import { ChunkError } from '../components/chunk-error';
 import { PageHeader } from '../components/page-header';
 import { startDesignTask, useTaskSource } from '../state/design-task-source';
-import { BUILDER_ROUTE } from '../state/routes';
+import { loadWork } from '../state/load-work';
+import { openRuns } from '../state/open-run';
+import { BUILDER_ROUTE, COURSE_ROUTE } from '../state/routes';
 import { changeRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
@@ -23,6 +26,7 @@ import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { createLab, mount, screenshot } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
 import { boxesOverlap } from '../views/ring/geometry/label-placement';
+import { useRunRoute } from './use-run-route';
 
 // No notice covers the network, a figure, the rows, or Put and Get.
 describe('notices', () => {
@@ -278,6 +282,41 @@ describe('navigation', () => {
     startDesignTask(comparison);
     expect(currentHash()).toBe(BUILDER_ROUTE);
     expect(useTaskSource.getState()).toBe(comparison);
+  });
+});
+
+function Router() {
+  return <p>{useRunRoute() ? 'waiting' : 'ready'}</p>;
+}
+
+describe('an exercise that is still loading', () => {
+  it.each([
+    { what: 'opens if the user stays', next: undefined, opened: ['Concurrent writes and siblings'] },
+    { what: 'does not open if the user leaves, even before `hashchange` has fired', next: COURSE_ROUTE, opened: [] },
+  ])('$what', async ({ next, opened }) => {
+    await loadWork(); // so that the exercise needs no further task to begin
+    await mount(<Router />);
+    const openings = new Set<string>();
+    onTestFinished(useRuns.subscribe(({ opening }) => opening && openings.add(opening.name)));
+
+    replaceHash('#exercise=two-truths');
+    flushSync(() => window.dispatchEvent(new HashChangeEvent('hashchange')));
+    expect(page.getByText('waiting').query()).not.toBeNull();
+    if (next !== undefined) navigate(next);
+
+    await expect.element(page.getByText('ready')).toBeVisible();
+    expect([...openings]).toEqual(opened);
+  });
+
+  it('is cancelled if the user leaves just before its run is ready', async () => {
+    await mount(null);
+    const isShown = openRuns('exercise', { activity: 'exercise' }, async () => {
+      navigate(COURSE_ROUTE);
+      return {};
+    });
+
+    expect(useRuns.getState().opening).toBeUndefined();
+    expect(await isShown).toBe(false);
   });
 });
 

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
-import { currentHash, entryState, onHashChange, redirect, writeEntry } from '../browser/address';
+import { currentHash, entryState, onEntryChange, onHashChange, redirect, writeEntry } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
@@ -38,11 +38,15 @@ export function useRunRoute(): boolean {
     const openCurrentUrl = (): void => {
       navigation.abort();
       navigation = new AbortController();
-      const latest = navigation.signal;
-      setAwaitsExercise(OPENS_AN_EXERCISE.test(currentHash()));
-      void openLinkOrRestoreUrl(currentHash(), latest).then(() => {
+      const latest = navigation;
+      const hash = currentHash();
+      // `hashchange` fires in a later task, and a link that finished loading before it would cover the next page.
+      const stopWatching = onEntryChange(() => currentHash() !== hash && latest.abort());
+      setAwaitsExercise(OPENS_AN_EXERCISE.test(hash));
+      void openLinkOrRestoreUrl(hash, latest.signal).then(() => {
+        stopWatching();
         stopAwaitingRun();
-        if (!latest.aborted) setAwaitsExercise(false);
+        if (latest === navigation) setAwaitsExercise(false);
       });
     };
     const onNavigation = (previousHash: string): void => {

@@ -7,7 +7,7 @@ import type { ExecutorName } from '../../lab/api/lab-api';
 import type { PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
 import type { AutosaveRecord } from '../../lab/runs/saved-runs';
-import { currentHash, onHashChange } from '../browser/address';
+import { currentHash, onEntryChange } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
 import {
@@ -198,7 +198,7 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
   report(0);
   previous?.cancel(); // must follow `report`, or `waitUntilNoRunOpening` would see `opening` unset and resolve
   const hash = currentHash();
-  const stopListening = onHashChange(() => currentHash() !== hash && end());
+  const stopListening = onEntryChange(() => currentHash() !== hash && end()); // `hashchange` would come too late
   signal.addEventListener('abort', stopListening);
   outerSignal?.addEventListener('abort', end, { signal });
   if (outerSignal?.aborted === true) end();
