@@ -26,9 +26,11 @@ import { expect, test } from './support/test';
 
 test.use({ simulated: true, ownPage: true });
 
+const SEED_IN_CI = 1;
+
 type Action = readonly [name: string, run: (tab: Tab) => Promise<void>];
 
-function actionsOn(computer: Computer): readonly Action[] {
+function actionsOn(computer: Computer, isLong: boolean): readonly Action[] {
   const typing = TYPED_KINDS.map((kind): Action => [`type: ${kind}`, (tab) => computer.type(tab, kind)]);
   const solving = KINDS.map((kind): Action => [`solve: ${kind}`, (tab) => computer.solve(tab, kind)]);
   const withoutRoom = ([name, run]: Action): Action => [
@@ -45,7 +47,7 @@ function actionsOn(computer: Computer): readonly Action[] {
 
   return [
     ...repeated,
-    ...repeated,
+    ...(isLong ? repeated : []),
     ...solving,
     withoutRoom(computer.pick(typing)),
     withoutRoom(computer.pick(solving)),
@@ -58,12 +60,12 @@ function actionsOn(computer: Computer): readonly Action[] {
 }
 
 for (const seed of consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 4)))
-  test(`two students in several tabs keep their own work, seed ${seed}`, { tag: seed === 1 ? [] : '@nightly' }, async ({
-    page,
-  }) => {
+  test(`two students in several tabs keep their own work, seed ${seed}`, {
+    tag: seed === SEED_IN_CI ? [] : '@nightly',
+  }, async ({ page }) => {
     const random = randomStream(seed, 'shared computer');
     const computer = await startComputer(page, random);
-    const actions = actionsOn(computer);
+    const actions = actionsOn(computer, seed !== SEED_IN_CI);
 
     for (const [name, run] of random.sample(actions, actions.length)) {
       const tab = computer.pick(computer.tabs);

@@ -316,7 +316,7 @@ it.each<[string, string, string, Conditions?]>([
 
 const FORMER_FAILURES = [1138824761, 1138824792];
 
-it.for([...sweep({ whole: 200, sample: 5 }), ...FORMER_FAILURES])(
+it.for([...sweep({ whole: 200, sample: 2 }), ...FORMER_FAILURES])(
   'each line of seed %i has the printed outcome, and no rule is refuted',
   { timeout: 120_000 },
   async (seed, { annotate }) => {

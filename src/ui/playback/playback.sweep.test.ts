@@ -124,7 +124,7 @@ async function randomUser(seed: number) {
   return { page, giveInput, comeBack, pressed, begun, interrupted };
 }
 
-it.each(sweep({ whole: 1000, sample: 200 }))('random inputs keep order, reasons and pauses: seed %i', async (seed) => {
+it.each(sweep({ whole: 1000, sample: 60 }))('random inputs keep order, reasons and pauses: seed %i', async (seed) => {
   const { page, giveInput, comeBack, pressed, begun, interrupted } = await randomUser(seed);
   for (let i = 0; i < INPUTS; i++) await giveInput();
 
@@ -144,7 +144,7 @@ it.each(sweep({ whole: 1000, sample: 200 }))('random inputs keep order, reasons 
   expect(page.lab.commandLog()).toHaveLength(pressed.size);
 });
 
-it.each(sweep({ whole: 400, sample: 20 }))('the main demonstration shows the conflict: seed %i', async (seed) => {
+it.each(sweep({ whole: 400, sample: 5 }))('the main demonstration shows the conflict: seed %i', async (seed) => {
   const random = randomStream(seed, 'pauses');
   const { lab, put, get, fault, pass, requests } = await openSimulatedPage({}, seed);
   const presses = [

@@ -28,7 +28,8 @@ const UPRIGHT = [390, 700] as const;
 /** These have more cards or rows than a phone has room for. */
 const LONG_STAGES = ':is([data-stage=storage], [data-stage=designs], [data-stage=design-space])';
 const FOOTER = '[data-lesson-footer]';
-const CHAPTER_IN_CI = 'merkle-trees';
+/** It has questions and a problem, and its runs are short. */
+const CHAPTER_IN_CI = 'quorum-overlap';
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const all = (selector: string) => [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility());
@@ -166,8 +167,8 @@ it('has Course and the appearance in a menu, in place of the top bar of a low wi
 
 it('shows a problem’s whole Merkle tree beside its fields in a low window', async () => {
   await mountOnPhone();
-  await openStep(CHAPTER_IN_CI, 0);
-  await openStep(CHAPTER_IN_CI, shownLesson()?.story.steps.findIndex(({ problem }) => problem) ?? -1);
+  await openStep('merkle-trees', 0);
+  await openStep('merkle-trees', shownLesson()?.story.steps.findIndex(({ problem }) => problem) ?? -1);
   const boxes = () => all('[data-task] button[aria-pressed]');
   await expect.poll(() => boxes().length).toBe(15);
 
