@@ -11,7 +11,6 @@ import {
   deleteSavedRun,
   listSavedRuns,
   loadSavedRun,
-  MAX_AUTOSAVES,
   renameSavedRun,
   savedRunText,
   saveRun,
@@ -110,14 +109,14 @@ describe('automatic records', () => {
     expect((await loadSavedRun(second.id)).name).toBe('second');
   });
 
-  it('replace the oldest at the limit, and never a run that the user saved', async () => {
+  it('are all kept, and never replace a run that the user saved', async () => {
     await save('mine');
     const [mine] = await listSavedRuns();
     const oldest = await autosave('oldest', { id: mine?.id ?? 0, savedAt: mine?.about?.savedAt ?? 0 });
-    for (let i = 0; i < MAX_AUTOSAVES; i++) await autosave('newer');
+    for (let i = 0; i < 50; i++) await autosave('newer');
 
-    expect((await names()).filter((name) => name !== 'newer')).toEqual(['mine']);
-    expect(await names()).toHaveLength(MAX_AUTOSAVES + 1);
-    await expect(savedRunText(oldest.id)).rejects.toMatchObject({ code: 'gone' });
+    expect((await names()).filter((name) => name !== 'newer').toSorted()).toEqual(['mine', 'oldest']);
+    expect(await names()).toHaveLength(52);
+    expect((await loadSavedRun(oldest.id)).name).toBe('oldest');
   });
 });

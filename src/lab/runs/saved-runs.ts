@@ -25,7 +25,7 @@ const aboutSchema = z.object({
   until: z.number().min(0),
   /** Thumbnail data; undefined if missing or corrupt. */
   sketch: thumbnailSchema.optional().catch(undefined),
-  /** Set if the page saved the run by itself. Only such a record is ever updated, or deleted to make room. */
+  /** Set if the page saved the run by itself. Only such a record is ever updated. */
   isAutomatic: z.boolean().optional(),
 });
 
@@ -62,9 +62,7 @@ export interface AutosaveRecord {
   readonly savedAt: number;
 }
 
-export const MAX_AUTOSAVES = 50;
-
-/** Updates the automatic record `last`, or else adds one. Beyond MAX_AUTOSAVES, the oldest are deleted. */
+/** Updates the automatic record `last`, or else adds one. It deletes none: if storage is full, it rejects with `no-room`. */
 export const autosaveRun = (run: Run, sketch: ThumbnailData, last?: AutosaveRecord): Promise<AutosaveRecord> =>
   withRunsDatabase(async (runs) => {
     const text = serialiseRun(run);
@@ -72,16 +70,8 @@ export const autosaveRun = (run: Run, sketch: ThumbnailData, last?: AutosaveReco
     const abouts = saving.objectStore('about');
 
     const writeRun = async (): Promise<AutosaveRecord> => {
-      const [ids, all] = await Promise.all([abouts.getAllKeys(), abouts.getAll()]);
-      const records = ids.flatMap((id, i) => {
-        const about = aboutSchema.safeParse(all[i]).data;
-        return about?.isAutomatic ? { id, savedAt: about.savedAt } : [];
-      });
-      const own = records.find(({ id, savedAt }) => id === last?.id && savedAt === last.savedAt);
-
-      const others = records.filter((record) => record !== own).sort((a, b) => b.savedAt - a.savedAt || b.id - a.id);
-      for (const { id } of others.slice(MAX_AUTOSAVES - 1))
-        await Promise.all([abouts.delete(id), saving.objectStore('text').delete(id)]);
+      const stored = last && aboutSchema.safeParse(await abouts.get(last.id)).data;
+      const own = stored?.isAutomatic && stored.savedAt === last?.savedAt ? last : undefined;
 
       const savedAt = Math.max(realClock.epochMs(), (own?.savedAt ?? 0) + 1);
       const about = { name: run.name ?? '', savedAt, until: sketch.until, sketch, isAutomatic: true };
