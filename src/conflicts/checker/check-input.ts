@@ -11,6 +11,7 @@ import { MERGE_CODE_LIMITS, mergeCallSchema, mergeImportsSchema } from '../../pr
 import { encodeValue } from '../../sandbox/value-codec';
 import { type Ancestry, readRevisions } from '../model/ancestry';
 import { type Conflict, isObject } from '../model/field';
+import { sideName } from '../model/intended';
 import { type ModelSpec, modelSchema, sourceSchemaUpTo, type UserFunction } from '../model/model-spec';
 import { untagUndefined } from '../model/tagged';
 
@@ -115,14 +116,18 @@ const checkSchema = exactObject('property', {
   conflicts: z.int().min(100).max(100_000).default(1000),
 });
 
-const parse = <T>(schema: z.ZodType<T>, input: unknown, name: string): T =>
+/** `nameOf` turns the dotted path of an invalid part into the name by which the user knows it. */
+const parse = <T>(schema: z.ZodType<T>, input: unknown, nameOf: (path: string) => string): T =>
   validate(schema, input, (_path, message, _field, issue) => {
-    throw new LabError('bad-arguments', `Invalid ${issue.path.join('.') || name}: ${message}.`);
+    throw new LabError('bad-arguments', `Invalid ${nameOf(issue.path.join('.'))}: ${message}.`);
   });
+
+const hasNamedSides = (input: unknown): input is Readonly<Record<string, Json>> =>
+  isObject(input) && ('local' in input || 'remote' in input);
 
 /** Turns `local` and `remote` into `siblings`. */
 function withSiblings(input: unknown): unknown {
-  if (!isObject(input) || !('local' in input || 'remote' in input)) return input;
+  if (!hasNamedSides(input)) return input;
 
   const { local, remote, ...rest } = input;
   if ('local' in input && 'remote' in input && !('siblings' in input)) return { ...rest, siblings: [local, remote] };
@@ -147,7 +152,11 @@ export function requireSearchable(conflict: Conflict): void {
 
 /** Throws LabError `bad-arguments`. */
 export function parseMergeCheck(input: unknown): MergeCheck {
-  const { base, signature, mergeFunction, ...rest } = parse(checkSchema, withSiblings(input), 'input');
+  const nameOf = (path: string) =>
+    hasNamedSides(input) ? path.replace(/^siblings\.(\d)/, (_, side) => sideName(Number(side))) : path;
+  const parsed = parse(checkSchema, withSiblings(input), (path) => nameOf(path) || 'input');
+
+  const { base, signature, mergeFunction, ...rest } = parsed;
   const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
   const asWritten = { base, siblings: rest.siblings };
   if (isTooLarge(asWritten))
@@ -163,4 +172,4 @@ export function parseMergeCheck(input: unknown): MergeCheck {
 }
 
 /** Throws LabError `bad-arguments`. */
-export const parseModel = (input: unknown): ModelSpec => parse(modelSchema, input, 'model');
+export const parseModel = (input: unknown): ModelSpec => parse(modelSchema, input, (path) => path || 'model');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../../base/testing/fixtures';
 import { prepareReplay, replaySync } from '../../lab/runs/replay-sync';
 import { parseRun } from '../../lab/runs/run-file';
-import type { MergeCheckInput } from './check-input';
+import { type MergeCheckInput, parseMergeCheck } from './check-input';
 import { runMergeCheck } from './check-merge';
 
 const readCase = (file: string) => JSON.parse(readFileSync(fixturePath('merging', file), 'utf8'));
@@ -99,6 +99,13 @@ it.each<[string, object]>([
   ['The edit "bad" failed', { model: { edits: { bad: '(n) => n.a.b' } } }],
 ])('the checker rejects bad input: %s', async (message, input) => {
   await expect(check({ ...COUNTER, ...input })).rejects.toThrow(message);
+});
+
+it('an invalid version has the name that the input gives it', () => {
+  const deep = JSON.parse('['.repeat(40) + ']'.repeat(40));
+  expect(() => parseMergeCheck({ local: deep, remote: 2 })).toThrow('Invalid local: must be nested at most 32 levels');
+  expect(() => parseMergeCheck({ local: 1, remote: deep })).toThrow('Invalid remote:');
+  expect(() => parseMergeCheck({ siblings: [1, deep] })).toThrow('Invalid siblings.1:');
 });
 
 it('replaying the counterexample of a non-commutative merge gives a different result for each sibling order', {

@@ -284,5 +284,9 @@ export function readConflict(baseText: string, siblingTexts: readonly string[]):
   for (const text of siblingTexts) readConflictExport(text);
   requireAllLeaves(siblings);
 
-  return siblings.length < 2 ? undefined : parseMergeCheck({ base, siblings });
+  if (siblings.length < 2) return undefined;
+
+  // An error names a value as the input does, and the form calls two siblings local and remote.
+  const [local, remote] = siblings;
+  return parseMergeCheck(siblings.length === 2 ? { base, local, remote } : { base, siblings });
 }
