@@ -118,6 +118,9 @@ const accessorCode = (path: string): string =>
     .map((name) => (isIdentifier(name) ? `.${name}` : `[${JSON.stringify(name)}]`))
     .join('')}`;
 
+/** How to call the generated function, which merges two siblings at a time. */
+export const TEMPLATE_CALL = 'merge(base, [local, remote])';
+
 export function mergeFunctionSourceFor(root: Field, { base, siblings }: Conflict, { deletes }: ModelSpec): string {
   const body = removableMergeCode(
     nullableMergeCode(root, [base, ...siblings], '  '),

@@ -168,21 +168,11 @@ function* distinctCandidates(calls: readonly string[], { conflict, tryCall }: Ca
   return [...candidates.values()];
 }
 
-/** Matches `[a, b]` as a parameter, or before `=`. */
-const PAIR_PATTERN = /^\[[^,.]+,[^,.]+\]/;
-const PAIR_DECLARATION = /\b(?:const|let|var)\s*\[[^,.\]]+,[^,.\]]+\]\s*=\s*(\[\.\.\.)?([\w$]+)/g;
-
-/** A function that takes a list may be meant to get all siblings, unless it destructures two of them. */
-function* findListCandidates({ call, found, isStated }: Guess, trial: CallTrial): Steps<readonly Candidate[]> {
-  const { parameters, source } = found;
+/** A function that takes a list may be meant to get all siblings, even if it reads only two of them. */
+function* findListCandidates({ call, isStated }: Guess, trial: CallTrial): Steps<readonly Candidate[]> {
   const withAll = call.replace('[local, remote]', 'siblings');
   if (isStated || withAll === call || trial.whole.siblings.length < 3) return [];
-
-  const names = parameters.map(parameterName);
-  const takesPair =
-    parameters.some((one) => PAIR_PATTERN.test(one)) ||
-    [...source.matchAll(PAIR_DECLARATION)].some(([, , name = '']) => names.includes(name));
-  return takesPair ? [] : yield* distinctCandidates([call, withAll], { ...trial, conflict: trial.whole });
+  return yield* distinctCandidates([call, withAll], { ...trial, conflict: trial.whole });
 }
 
 export function* findDoubt(guess: Guess, trial: CallTrial): Steps<CallDoubt | undefined> {

@@ -75,7 +75,11 @@ it.each([
   [{ call: 'resolve(base, [local, remote])' }, /^3 edits, none lost\. The 3 siblings were merged in pairs/],
   [{ signature: '(base, siblings)' }, /^3 edits, none lost\. The 3 siblings were merged in pairs/],
   [{}, /^Cannot judge: 2 calls fit.*resolve\(base, siblings\) gives \["drain","seal"\]/s],
-  [{ mergeFunction: '(base, [a, b]) => [...a, ...b].sort()' }, /^3 edits, none lost.*in pairs/],
+  [{ mergeFunction: '(base, [a, b]) => [...a, ...b].sort()' }, /^Cannot judge: 2 calls fit/],
+  [
+    { mergeFunction: '(base, leaves) => { const [winner, loser] = leaves; return [...winner, ...loser].sort(); }' },
+    /^Cannot judge: 2 calls fit/,
+  ],
   [{ mergeFunction: '(base, all) => all.flat().sort()' }, /^3 edits, none lost.*in pairs/],
   [
     { mergeFunction: '({ siblings: [a, b] }) => [...a, ...b].sort()', call: 'merge({ siblings: [local, remote] })' },

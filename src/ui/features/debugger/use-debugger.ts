@@ -14,7 +14,7 @@ import { modelFor } from '../../../conflicts/model/declarations';
 import type { Conflict } from '../../../conflicts/model/field';
 import { mentionsJsonParse } from '../../../conflicts/model/json-strings';
 import { plainConflict } from '../../../conflicts/model/tagged';
-import { mergeFunctionSourceFor } from '../../../conflicts/model-template';
+import { mergeFunctionSourceFor, TEMPLATE_CALL } from '../../../conflicts/model-template';
 import { obstacleOf } from '../../../interop/data/database-export';
 import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm, useConflictOnCluster } from './conflict-form';
 import { useIsListed, useOpenExport } from './conflict-import';
@@ -110,7 +110,7 @@ export function useDebugger() {
     form.fileName,
     data.value === undefined && hasRevision,
   ]);
-  const call = form.call?.trim() || undefined;
+  const call = form.call?.trim() || (mergeFunction === template && node === undefined ? TEMPLATE_CALL : undefined);
 
   const record = node ? undefined : form.observed;
   const recorded = useMemo(() => record && { ...record, conflict, ancestry }, [record, conflict, ancestry]);
