@@ -36,3 +36,14 @@ it('behind a proxy that rewrites the Host header, only the public origin is acce
     isAllowedOrigin({ origin, host: '127.0.0.1:4173' }, 'https://example.edu/db/');
   expect(['https://example.edu', 'https://other.example.edu'].map(isAllowedFrom)).toEqual([true, false]);
 });
+
+it.each([
+  ['localhost:4173', true],
+  ['192.168.1.20:4173', true],
+  ['[fd00::20]:4173', true],
+  ['example.edu:4173', true],
+  ['other.invalid:4173', false],
+  ['192.168.1.20.other.invalid:4173', false],
+])('with a public address, a page at the Host %s is accepted: %s', (host, isAccepted) => {
+  expect(isAllowedOrigin({ origin: `http://${host}`, host }, 'https://example.edu/db/')).toBe(isAccepted);
+});

@@ -4,7 +4,7 @@ import { createAdapter } from '@socket.io/redis-streams-adapter';
 import { RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { GUESS_RATE } from '../wire/limits';
-import { PREFIX, RedisStore } from './redis-store';
+import { PREFIX, RedisStore, STREAM } from './redis-store';
 import type { NewRoom, RoomStore } from './room-store';
 
 export interface Backend {
@@ -29,7 +29,6 @@ const HEARTBEAT_MS = 1000;
 /** Redis counts as hung after this many unanswered heartbeat intervals. A stall of this process counts as only one. */
 const MAX_MISSED_HEARTBEATS = 5;
 const CONNECT_TIMEOUT_MS = 10_000;
-const STREAM = `${PREFIX}:events`;
 
 const createRedisClient = (url: string, isStarting: () => boolean) =>
   createClient({
@@ -65,7 +64,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
   const checkHeartbeat = async (): Promise<void> => {
     if (++missed > MAX_MISSED_HEARTBEATS) markDown('it does not respond');
     if (missed > 1) return;
-    const hasResponded = await store.heartbeat().then(
+    const hasResponded = await Promise.all([store.heartbeat(), store.expireMessages()]).then(
       () => true,
       (thrown: unknown) => thrown instanceof ErrorReply,
     );
@@ -75,6 +74,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     log('Reconnected to Redis.');
   };
   const timer = setInterval(checkHeartbeat, HEARTBEAT_MS).unref();
+  void checkHeartbeat();
   redis.on('error', (thrown) => markDown(thrownMessage(thrown)));
 
   return {

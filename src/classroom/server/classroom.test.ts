@@ -124,7 +124,34 @@ async function commandRedis(url: string | undefined, command: string): Promise<u
   return client.sendCommand(command.split(' ')).finally(() => client.destroy());
 }
 
+it('a public address does not admit a page under another name of this server', async () => {
+  const { key, rawSocket } = await startServers(false, { publicUrl: () => 'http://localhost:4173/' });
+  const rejectionAt = async (host: string) =>
+    (await rawSocket({ role: 'teacher', secret: randomSecret(), key }, { origin: `http://${host}`, host })).rejection;
+
+  expect(await rejectionAt('localhost:4173')).toBeUndefined();
+  expect(await rejectionAt('other.invalid:4173')).toBe('websocket error');
+});
+
 describe.runIf(isRedisInstalled)('Redis', { tags: ['long'] }, () => {
+  it('keeps the messages of a class for a minute, whether the servers go on or stop', async () => {
+    const { teach, join, redis } = await startServers(true);
+    const stream = 'ringside:class:events';
+    const command = (words: string) => commandRedis(redis?.url, words);
+    const messages = async () => JSON.stringify(await command(`XRANGE ${stream} - +`));
+
+    // Only a new stream accepts an entry with a time in the past.
+    const replace = "redis.call('DEL',KEYS[1])redis.call('XADD',KEYS[1],ARGV[1],'data','Earlier')";
+    await command(`EVAL ${replace} 1 ${stream} ${Date.now() - 61_000}-0`);
+    const teacher = await teach();
+    await join(teacher, 'Ann');
+    await teacher.end();
+
+    await expect.poll(messages, { timeout: 20_000 }).not.toContain('Earlier');
+    expect(await messages()).toContain('Ann');
+    expect(await command(`PTTL ${stream}`)).toSatisfy((ms: number) => ms > 0 && ms <= 60_000);
+  });
+
   it('is reported to all clients as unavailable when it stops responding', async () => {
     const { teach, join, redis, logged } = await startServers(true);
     const teacher = await teach();

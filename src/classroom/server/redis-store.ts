@@ -3,6 +3,10 @@ import { createHash } from 'node:crypto';
 import type { NewRoom, RoomStore } from './room-store';
 
 export const PREFIX = 'ringside:class';
+/** The stream in which the servers pass each other the messages of all rooms. */
+export const STREAM = `${PREFIX}:events`;
+/** Longer than a server can stall before its clients reconnect, which makes them read the room afresh. */
+const MESSAGE_LIFETIME_MS = 60_000;
 /** A sorted set of room ids by expiry time, for the room limit. */
 const ROOMS = `${PREFIX}:rooms`;
 const TEACHER_KEY = `${PREFIX}:key`;
@@ -14,6 +18,13 @@ const codeKey = (code: string): string => `${PREFIX}:code:${code}`;
 const ADOPT_KEY = `redis.call('SETNX', KEYS[1], ARGV[1]) return redis.call('GET', KEYS[1])`;
 
 const ANNOUNCE_KEY = `if redis.call('GET', KEYS[1]) ~= ARGV[1] then redis.call('SET', KEYS[2], 1, 'EX', 10) end`;
+
+/** It creates an empty stream, so that no message is ever in one without an expiry time. */
+const EXPIRE_MESSAGES = `
+local stream, lifetime = KEYS[1], ARGV[1]
+if redis.call('EXISTS', stream) == 0 then redis.call('XADD', stream, 'MAXLEN', 0, '*', 'empty', 1) end
+redis.call('PEXPIRE', stream, lifetime)
+redis.call('XTRIM', stream, 'MINID', string.format('%d', redis.call('TIME')[1] * 1000 - lifetime))`;
 
 const CREATE = `
 local room, code, rooms, id, lifetime = KEYS[1], KEYS[2], KEYS[3], ARGV[1], ARGV[2]
@@ -74,6 +85,11 @@ export class RedisStore implements RoomStore {
     await (key === undefined
       ? this.#sendCommand(['PING'])
       : this.#runScript(ANNOUNCE_KEY, [TEACHER_KEY, announcementKey(key)], [key]));
+  }
+
+  /** Deletes old messages, which hold students' names and votes. The rest expire if no server calls this again. */
+  async expireMessages(): Promise<void> {
+    await this.#runScript(EXPIRE_MESSAGES, [STREAM], [`${MESSAGE_LIFETIME_MS}`]);
   }
 
   async hasKey(key: string): Promise<boolean> {
