@@ -55,13 +55,23 @@ export async function serve(folder, port, onPost, { host, isPortFixed, onUpgrade
     const candidate = port === 0 ? 0 : port + tries;
     if (candidate > 65535) break;
     const bound = await listenOnAllHosts(newServer, hosts, candidate);
-    if (typeof bound !== 'string') return bound;
+    if (typeof bound !== 'string') {
+      if (port !== 0 && tries > 0 && !BROWSER_BLOCKED_PORTS.includes(port)) console.log(movedText(port, bound.port));
+      return bound;
+    }
     if (port !== 0 && isPortFixed)
       throw new Error(`Port ${port} ${bound}. Free it, or choose another one with --port.`);
     if (port !== 0) console.log(`Port ${candidate} ${bound}; trying ${candidate + 1}.`);
   }
   throw new Error(`No port from ${port} upwards is available. Choose another one with --port, such as --port 8080.`);
 }
+
+/**
+ * @param {number} wanted
+ * @param {number} used
+ */
+const movedText = (wanted, used) =>
+  `A browser keeps saved work apart for each port, so the work that you saved under port ${wanted} is not visible under ${used}. To get it back, free port ${wanted} and start again. If Ringside already runs there, use that page.`;
 
 /** @param {string | undefined} host */
 async function addressesFor(host) {

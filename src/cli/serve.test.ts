@@ -121,6 +121,8 @@ test('the server reports a port in use and takes the next one', async () => {
   const { port, said } = await serveAnyway(server.port);
   expect(port).toBeGreaterThan(server.port);
   expect(said[0]).toBe(`Port ${server.port} is in use; trying ${server.port + 1}.`);
+  expect(said.at(-1)).toContain(`saved under port ${server.port} is not visible under ${port}`);
+  expect(said.at(-1)).toContain(`To get it back, free port ${server.port}`);
 });
 
 const ownAddresses = Object.values(networkInterfaces()).flatMap((each) => each?.map(({ address }) => address));
