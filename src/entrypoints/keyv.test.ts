@@ -170,3 +170,34 @@ it.each([
   expect((await lab.get('cart')).siblings).toHaveLength(2);
   expect(await storeAt('n2').get('cart')).toBe('ink');
 });
+
+describe('on one node with many keys', { tags: 'long' }, () => {
+  async function storeAfter(otherKeys: number): Promise<RingsideStore> {
+    await lab.close();
+    lab = await create({ nodes: 1, n: 1, r: 1, w: 1 });
+    const store = new RingsideStore(lab);
+    store.namespace = 'cart';
+    await store.set('7', 'pen');
+    for (let i = 0; i < otherKeys; i += 500)
+      await Promise.all(Array.from({ length: 500 }, (_, j) => lab.put(`other:${i + j}`, 'x')));
+    return store;
+  }
+
+  it('iterator and clear find a key that the trace has forgotten', async () => {
+    const store = await storeAfter(10_000);
+    expect(lab.view('versions').has('cart:7')).toBe(false);
+
+    expect((await store.iterator().next()).value).toEqual(['7', 'pen']);
+    await store.clear();
+    expect([await store.get('7'), (await lab.get('other:0')).siblings]).toEqual([undefined, ['x']]);
+  });
+
+  it('clear fails if an imported disk may have keys that are not known', async () => {
+    const store = await storeAfter(2000);
+    await lab.kill('n1');
+    await lab.importDisk('n1', await lab.exportDisk('n1'));
+    await lab.start('n1');
+
+    await expect(store.clear()).rejects.toMatchObject({ code: 'incomplete-trace' });
+  });
+});

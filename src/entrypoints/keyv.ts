@@ -1,5 +1,6 @@
 // `ringside-lab/keyv`: a storage adapter for Keyv 5 and 6, so that an application runs against a cluster unchanged.
 import { LabError } from '../base/lab-error';
+import { MAX_TRACED_KEYS_AT_START } from '../base/trace-limits';
 import { realClock } from '../cluster/wall-clock';
 import type { Lab, LabClient, OperationResult } from '../lab/api/lab-api';
 import { warnOnSetupOptions } from '../lab/warnings/warnings';
@@ -169,9 +170,25 @@ export class RingsideStore {
     return this.namespace === undefined ? '' : `${this.namespace.replace(/[%:]/g, encodeURIComponent)}:`;
   }
 
-  /** Lists the keys from the lab's trace, because no single node has all of them. */
+  /**
+   * No single node has all keys. The command log has every key that was put, and the trace those that were on the disks
+   * at the start, up to a limit. Throws LabError `incomplete-trace` if that limit may have been reached.
+   */
   #keys(): readonly string[] {
-    const names = [...this.#lab.view('versions').keys()];
+    const commands = this.#lab.commandLog().map(({ command }) => command);
+    const traced = this.#lab.view('versions');
+
+    const hasEarlierData = this.#lab.view('cluster').session > 1 || commands.some(({ kind }) => kind === 'ImportDisk');
+    if (hasEarlierData && traced.size >= MAX_TRACED_KEYS_AT_START)
+      throw new LabError(
+        'incomplete-trace',
+        `The keys cannot be listed, because this cluster has ${MAX_TRACED_KEYS_AT_START.toLocaleString('en')} or more, and some come from an imported disk or from before a reload. Delete or read them by name.`,
+      );
+
+    const written = commands.flatMap((one) =>
+      one.kind === 'Request' && one.request.op === 'put' ? one.request.key : [],
+    );
+    const names = [...new Set([...traced.keys(), ...written])];
     return names.filter((name) => name.startsWith(this.#prefix)).map((name) => name.slice(this.#prefix.length));
   }
 }
