@@ -13,6 +13,9 @@ export interface Revision {
 /** The field in which Ringside notes a leaf's `deletedBranchOf`, so that a form or a link with that leaf has it too. */
 export const DELETED_BRANCH = '_deleted_branch';
 
+/** The field in which Ringside marks the leaf that the database named as the winner, if another has a higher `_rev`. */
+export const NAMED_WINNER = '_winner';
+
 /** The fields that a document has only if a request asks for its history or its other leaves. */
 export const REQUESTED_METADATA = [
   '_revisions',
@@ -21,6 +24,7 @@ export const REQUESTED_METADATA = [
   '_deleted_conflicts',
   '_local_seq',
   DELETED_BRANCH,
+  NAMED_WINNER,
 ];
 /** `_attachments` is data. */
 export const METADATA = ['_id', '_rev', ...REQUESTED_METADATA];
@@ -40,11 +44,17 @@ export function withoutMetadata<T>(value: T, names: readonly string[] = METADATA
   return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name))) as T;
 }
 
-/** Sorts leaves as the database ranks them: a live one first, then the longer history, then the higher hash. */
-export const winnerFirst = (a: Revision, b: Revision): number =>
+const winnerFirst = (a: Revision, b: Revision): number =>
   Number(isDeleted(a)) - Number(isDeleted(b)) ||
   generationOf(b) - generationOf(a) ||
   Number(a._rev < b._rev) - Number(a._rev > b._rev);
+
+/**
+ * Sorts leaves as the database ranks them: a live one first, then the longer history, then the higher hash. CouchDB
+ * compares hashes of different lengths in another way, so a winner that the database has named goes first.
+ */
+export const rankLeaves = <Leaf extends Revision>(leaves: readonly Leaf[], namedWinner?: string): Leaf[] =>
+  leaves.toSorted((a, b) => Number(b._rev === namedWinner) - Number(a._rev === namedWinner) || winnerFirst(a, b));
 
 /** The ids of a revision's ancestors, newest first. Empty if it was fetched without `revs=true`. Throws LabError `bad-data`. */
 export function ancestorsOf({ _revisions: path }: Revision): readonly string[] {

@@ -78,6 +78,9 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
   const groups = groupVerdicts(verdicts);
   const possibleDeletes = exported.deletes?.keys ?? [];
 
+  const [note] = conflicts.flatMap(({ notes }) => notes);
+  if (note !== undefined) console.error(note);
+
   const warning = listWarning(verdicts) || undefined;
   const calls = [...new Set(verdicts.flatMap((verdict) => verdict.call ?? []))];
   const hasMore =

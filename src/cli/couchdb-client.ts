@@ -2,8 +2,8 @@
 import { unescape as decodeLeniently } from 'node:querystring';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import { LabError } from '../base/lab-error';
-import { tryParseJson } from '../base/text/json-text';
+import { LabError, tryIgnoringLabError } from '../base/lab-error';
+import { parseJsonDocuments } from '../interop/data/json-documents';
 
 const TIMEOUT_SECONDS = 60;
 const MAX_RESPONSE_MIB = 256;
@@ -13,12 +13,15 @@ const MAX_RETRY_SECONDS = 30;
 const EXAMPLE = 'such as http://localhost:5984/lists';
 const SET_CREDENTIALS = 'the environment variables COUCHDB_USER and COUCHDB_PASSWORD';
 
-/** Rejects with LabError `no-database`. A body makes the request a POST, which `_bulk_get` needs although it only reads. */
+/**
+ * Rejects with LabError `no-database`. A body makes the request a POST, which still only reads. Numbers that would lose
+ * precision are read as text, as in an export, and `notes` then says so.
+ */
 export type ReadDatabase = <T>(
-  path: `_changes?${string}` | `_bulk_get?${string}`,
+  path: `_changes?${string}` | `_bulk_get?${string}` | '_all_docs',
   schema: z.ZodType<T>,
   body?: object,
-) => Promise<T>;
+) => Promise<{ readonly value: T; readonly notes: readonly string[] }>;
 
 /** A request for less may succeed. */
 export class ResponseTooLarge extends LabError {}
@@ -129,8 +132,10 @@ export function openDatabase(address: string, maxResponseMib = MAX_RESPONSE_MIB)
       fail(`a response is larger than ${maxResponseMib} MiB`, ResponseTooLarge);
     if (!response.ok) fail(statusProblem(response.status, authorization !== undefined));
 
-    return (
-      schema.safeParse(tryParseJson(text)).data ?? fail('the response is cut off, or is not that of a CouchDB database')
-    );
+    // One line of JSON Lines is parsed without the slow search for duplicate names, which a server does not send.
+    const { documents, notes = [] } =
+      tryIgnoringLabError(() => parseJsonDocuments(text.replace(/[\r\n]/g, ''), true)) ?? {};
+    const value = schema.safeParse(documents?.[0]?.value).data;
+    return { value: value ?? fail('the response is cut off, or is not that of a CouchDB database'), notes };
   };
 }

@@ -17,6 +17,7 @@ async function serve(fail: (response: ServerResponse) => unknown) {
   const server = createServer(({ url = '' }, response) => {
     paths.push(url);
     if (url.includes('_bulk_get')) response.end(recorded('all.bulk_get.json'));
+    else if (url.endsWith('/_all_docs')) response.end('{"rows":[]}');
     else if (url.endsWith('since=0'))
       response.end(recorded('all.changes-bare.json').replace('"pending":0', '"pending":5'));
     else fail(response);
@@ -86,6 +87,7 @@ async function scanLeaves(rowOf: (id: string, rev: string) => object) {
   const changed = [...'abcdefg'].map((id) => ({ id, changes: [{ rev: '2-b' }, { rev: '2-a' }] }));
   const server = createServer(async (request, response) => {
     if (request.method === 'GET') return response.end(JSON.stringify({ results: changed, last_seq: 7, pending: 0 }));
+    if (request.url?.endsWith('/_all_docs')) return response.end('{"rows":[]}');
 
     const { docs } = (await json(request)) as { docs: { id: string; rev: string }[] };
     return response.end(JSON.stringify({ results: docs.map(({ id, rev }) => ({ id, docs: [rowOf(id, rev)] })) }));

@@ -63,8 +63,9 @@ export async function startCouchDb() {
   const origin = `http://127.0.0.1:${port}`;
   const authorization = `Basic ${btoa(`${LOGIN.COUCHDB_USER}:${LOGIN.COUCHDB_PASSWORD}`)}`;
   const headers = { authorization, accept: 'application/json', 'content-type': 'application/json' };
-  const send = async <T>(method: string, path: string, body?: object): Promise<T> => {
-    const response = await fetch(`${origin}/${path}`, { method, headers, body: JSON.stringify(body) });
+  const send = async <T>(method: string, path: string, body?: object | string): Promise<T> => {
+    const text = typeof body === 'string' ? body : JSON.stringify(body);
+    const response = await fetch(`${origin}/${path}`, { method, headers, body: text });
     if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
     return response.json();
   };

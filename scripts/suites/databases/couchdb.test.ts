@@ -13,6 +13,7 @@ import { parseMergeCheck } from '../../../src/conflicts/checker/check-input';
 import { runOwnCheck } from '../../../src/conflicts/checker/check-merge';
 import { judgeList } from '../../../src/conflicts/checker/judge-list';
 import { propertyOf } from '../../../src/conflicts/model/field';
+import { readConflictExport } from '../../../src/interop/data/database-export';
 import { type CouchDb, hasCouchDb, LOGIN, startCouchDb } from './couchdb-server';
 import { BUG, FIX, type List, moduleOf } from './guide';
 
@@ -288,6 +289,60 @@ async function resolveWhileDevicesEdit(seed: number): Promise<void> {
   expect([...seen]).toEqual(expect.arrayContaining(['merged before, wrong', 'kept, right']));
 }
 
+/** Stores a document's base and leaves, given as hashes and JSON fields, and scans the database. */
+async function scanRevisions(database: string, base: string, leaves: Readonly<Record<string, string>>) {
+  const root = '1'.repeat(32);
+  const revisions = Object.entries(leaves).map(
+    ([hash, fields]) => `"_rev":"2-${hash}","_revisions":{"start":2,"ids":["${hash}","${root}"]},${fields}`,
+  );
+  await couch.send('PUT', database);
+  for (const revision of [`"_rev":"1-${root}",${base}`, ...revisions])
+    await couch.send('POST', `${database}/_bulk_docs`, `{"new_edits":false,"docs":[{"_id":"one",${revision}}]}`);
+
+  Object.assign(process.env, LOGIN);
+  return (await scanDatabase(openDatabase(`${couch.origin}/${database}`))).conflicts;
+}
+
+async function scanLargeIntegers(): Promise<void> {
+  const conflicts = await scanRevisions('integers', '"owner":9007199254740992,"title":"a"', {
+    ['a'.repeat(32)]: '"owner":9007199254740993,"title":"a"',
+    ['b'.repeat(32)]: '"owner":9007199254740992,"title":"b"',
+  });
+  expect(conflicts[0]?.siblings.map((one) => String(propertyOf(one, 'owner')))).toEqual([
+    '9007199254740992',
+    '9007199254740993',
+  ]);
+  expect(conflicts[0]?.notes.join()).toContain('9007199254740993, are read as text');
+
+  const module = { merge: (local: unknown) => local };
+  const [verdict] = await judgeList({ conflicts }, { module, call: 'merge(local, remote, base)' });
+  expect(verdict).toMatchObject({ tone: 'bad', text: expect.stringContaining('owner') });
+}
+
+/** CouchDB compares a hash of 32 hexadecimal digits as 16 bytes, and any other as text. */
+async function scanUnusualHashes(): Promise<void> {
+  const [conflict] = await scanRevisions('hashes', '"title":"a"', {
+    ['a'.padEnd(32, '0')]: '"title":"server"',
+    ['f'.padEnd(39, '0')]: '"title":"phone"',
+  });
+  const { _rev, title } = await read('hashes', 'one');
+  expect(title).toBe('server');
+
+  const input = { base: conflict?.base, siblings: conflict?.siblings };
+  const module = { keep: (local: unknown) => local, resolve: (_: unknown, winner: unknown) => winner };
+  for (const call of ['keep(local, remote)', 'pouchdb(resolve)']) {
+    const { result } = (await runOwnCheck(input, { module, call })).own;
+    expect(result, call).toMatchObject({ title });
+    expect(result, call).not.toHaveProperty('_winner');
+  }
+
+  const leaves = await couch.send('GET', 'hashes/one?open_revs=all&revs=true');
+  for (const path of ['_all_docs', '_changes?style=all_docs&include_docs=true']) {
+    const exported = readConflictExport(JSON.stringify([await couch.send('GET', `hashes/${path}`), leaves]));
+    expect(exported?.conflicts[0]?.siblings[0], path).toMatchObject({ _rev });
+  }
+}
+
 describe.runIf(hasCouchDb() || process.env.CI === 'true')('with a running CouchDB', () => {
   beforeAll(async () => {
     couch = await startCouchDb();
@@ -295,6 +350,8 @@ describe.runIf(hasCouchDb() || process.env.CI === 'true')('with a running CouchD
   afterAll(() => couch?.stop());
 
   it('the command judges the guide’s function, and only reads', followGuide);
+  it('the scan keeps every digit of a large integer', scanLargeIntegers);
+  it('the winner is the leaf that the database names', scanUnusualHashes);
   it('the scan finds the leaves, winner and ancestor of random histories', () => compareWithDatabase(1));
   it.each([2, 3, 4, 5])('it does so with the seed %i', { tags: 'nightly' }, compareWithDatabase);
   it('no merge is green that repeats the edits of a branch', () => resolveWhileDevicesEdit(1));

@@ -13,7 +13,7 @@ import {
 } from '../../sandbox/calls/calling-conventions';
 import type { CallPlan } from '../../sandbox/modules/call-line';
 import type { CallOutput, CodeFailure, Evaluated } from '../../sandbox/modules/load-modules';
-import { hasMetadata } from '../model/ancestry';
+import { type Ancestry, hasMetadata } from '../model/ancestry';
 import { type Conflict, isObject } from '../model/field';
 import { mapConflict } from '../model/json-strings';
 import { mapParts, tagDates, toPlain, UNDEFINED, untagUndefined } from '../model/tagged';
@@ -162,7 +162,7 @@ export interface ObservedConflict {
 /** PouchDB chooses the order of the arguments, so it is the same on every device. */
 function* observeInPouchDb(merge: OwnMerge, plan: CallPlan, conflict: Conflict): Steps<ObservedConflict> {
   const live = conflict.siblings.filter((one) => one !== undefined);
-  const siblings = asPouchDbLeaves(live.length > 1 ? live : conflict.siblings);
+  const siblings = asPouchDbLeaves(live.length > 1 ? live : conflict.siblings, conflict.namedWinner);
   const merged = yield* mergePairwise({ ...conflict, siblings }, merge);
 
   const result = 'value' in merged ? { ...merged, value: withoutMetadata(merged.value, ['_conflicts']) } : merged;
@@ -198,10 +198,11 @@ function* observeWithRevisions(
 export function* observeConflict(
   evaluate: Evaluator,
   plan: CallPlan,
-  data: Conflict,
+  data: Conflict & { readonly ancestry?: Ancestry | undefined },
   checkInvariant?: InvariantCheck,
 ): Steps<ObservedConflict> {
-  const conflict = asPassed(plan, data);
+  const { namedWinner } = data.ancestry ?? {};
+  const conflict = { ...asPassed(plan, data), ...(namedWinner !== undefined && { namedWinner }) };
   const newMerge = () => ownMergeOf(evaluate, plan, checkInvariant);
   if (plan.framework === 'pouchdb') {
     if (hasMetadata(conflict)) return yield* observeInPouchDb(newMerge(), plan, conflict);

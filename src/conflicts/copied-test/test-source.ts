@@ -154,7 +154,7 @@ function frameworkLines(
   const prepared = prepareCall(
     plan.signature,
     base,
-    framework === 'pouchdb' ? asPouchDbLeaves(siblings) : siblings,
+    framework === 'pouchdb' ? asPouchDbLeaves(siblings, conflict.namedWinner) : siblings,
     'own',
   );
   if (!('args' in prepared))

@@ -6,6 +6,7 @@ import {
   isDeleted,
   isRevision,
   listedConflicts,
+  NAMED_WINNER,
   nearestCommonAncestor,
   REQUESTED_METADATA,
   type Revision,
@@ -29,6 +30,8 @@ export interface Ancestry {
   readonly hasSeveralForks: boolean;
   /** The last revision of a leaf's branch that may have been merged into another leaf already. */
   readonly deletedBranch: string | undefined;
+  /** The `_rev` of the leaf that is marked as the database's winner. */
+  readonly namedWinner?: string | undefined;
 }
 
 /** A lone surrogate cannot be encoded. */
@@ -120,6 +123,7 @@ function findAncestry(documentId: string, leaves: readonly Revision[], base: unk
     hasHistories,
     hasSeveralForks,
     deletedBranch,
+    namedWinner: leaves.find((leaf) => leaf[NAMED_WINNER] === true)?._rev,
   });
 
   if (base === undefined) {

@@ -11,6 +11,8 @@ export interface Conflict {
   readonly siblings: readonly OptionalJson[];
   /** True if there is no base although there may have been one. Otherwise, siblings without a base created the key. */
   readonly isBaseUnknown?: boolean;
+  /** The winner's `_rev`, if the database has named a leaf that lacks the highest one. */
+  readonly namedWinner?: string;
   /** What to call each sibling in place of local and remote, such as the client that wrote it. */
   readonly sideNames?: readonly string[] | undefined;
 }

@@ -11,9 +11,10 @@ import {
   isRevision,
   listedConflicts,
   METADATA,
+  NAMED_WINNER,
   nearestCommonAncestor,
   type Revision,
-  winnerFirst,
+  rankLeaves,
   withoutMetadata,
 } from '../../base/couchdb-revision';
 import { missingLeavesText } from '../../conflicts/model/ancestry';
@@ -44,6 +45,8 @@ interface RevisionTree {
   readonly missing: Set<string>;
   /** The revisions that were requested, but that the server failed to read. */
   readonly failed: Set<string>;
+  /** The revision that a row of `_all_docs` or `_changes` gives as the document. */
+  winner?: string;
 }
 
 /** Finds the documents in any response. `items` has everything that stands in a document's place. */
@@ -79,6 +82,8 @@ function readResponses(responses: readonly unknown[]) {
         const tree = treeOf(String(error.id));
         (error.error === 'not_found' ? tree.missing : tree.failed).add(String(error.rev));
       }
+      const winner: unknown = Array.isArray(changes) ? Object(doc)._rev : Object(fields.value).rev;
+      if (typeof id === 'string' && typeof winner === 'string') treeOf(id).winner = winner;
       if (typeof missing === 'string') missingWithoutId.push(missing);
 
       const inner = ENVELOPES.map((name) => fields[name]).find((field) => typeof field === 'object' && field !== null);
@@ -134,7 +139,17 @@ const shownRevision = ({ _id, _rev, _revisions, ...fields }: Revision, deletedBr
     _rev,
     ...(_revisions !== undefined && { _revisions }),
     ...(deletedBranch !== undefined && { [DELETED_BRANCH]: deletedBranch }),
+    ...(fields[NAMED_WINNER] === true && { [NAMED_WINNER]: true }),
   }) as Json;
+
+/** Returns the live leaves, with the winner first. It is marked if its `_rev` alone would not make it the winner. */
+function rankLiveLeaves(leaves: readonly Revision[], winner: string | undefined): readonly Revision[] {
+  const live = rankLeaves(leaves.filter((leaf) => !isDeleted(leaf)));
+  const marked = live.map((leaf, rank) =>
+    leaf._rev === winner && rank > 0 ? { ...leaf, [NAMED_WINNER]: true } : leaf,
+  );
+  return rankLeaves(marked, marked.find((leaf) => leaf[NAMED_WINNER] === true)?._rev);
+}
 
 /** Returns each document that has several leaves, even if only one is live. The winner is the first sibling. */
 export function findCouchDbConflicts(
@@ -147,7 +162,7 @@ export function findCouchDbConflicts(
     if (isDesignDocument(key) && trees.size > 1) return [];
 
     const { ancestors, leaves } = leavesOf(tree);
-    const live = leaves.filter((leaf) => !isDeleted(leaf)).sort(winnerFirst);
+    const live = rankLiveLeaves(leaves, tree.winner);
     const isAbsentLeaf = (rev: string) => !tree.revisions.has(rev) && !ancestors.has(rev);
     const isAbsentBase = (rev: string) =>
       !tree.revisions.has(rev) && live.length > 1 && rev === nearestCommonAncestor(live);
@@ -164,10 +179,11 @@ export function findCouchDbConflicts(
       if (found !== undefined) return shownRevision({ ...found, _revisions: undefined });
       return tree.missing.has(rev) || missingWithoutId.has(rev) ? { missing: rev } : undefined;
     };
-    const deletedLeaves = leaves
-      .filter(isDeleted)
-      .sort(winnerFirst)
-      .map((leaf) => ({ rev: leaf._rev, leaf: shownRevision(leaf), base: baseOf([...live, leaf]) }));
+    const deletedLeaves = rankLeaves(leaves.filter(isDeleted)).map((leaf) => ({
+      rev: leaf._rev,
+      leaf: shownRevision(leaf),
+      base: baseOf([...live, leaf]),
+    }));
     const siblings = live.map((leaf) => shownRevision(leaf, deletedBranchOf(leaf, leaves)));
     return [{ key, base: baseOf(live), siblings, deletedLeaves, notes }];
   });

@@ -66,6 +66,8 @@ export interface ConflictExport {
   readonly format: string;
   /** If the export is of one document whose other leaves are deleted, it has that document. */
   readonly conflicts: readonly StoredConflict[];
+  /** Set if the conflicts were read from a running database. The page then stores none of them. */
+  readonly isScanned?: boolean;
   /** For the scan of a database: why it stopped before the end. */
   readonly unfinished?: string | undefined;
   /** The other documents for which `mayHideDelete` holds. A scan has all of their keys, but only the first documents. */

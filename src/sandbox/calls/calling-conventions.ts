@@ -2,7 +2,14 @@
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
 // (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2. scripts/suites/databases compares them with those libraries.
 import { isRecord } from '../../base/collections';
-import { DELETED_BRANCH, inventRevisionId, isRevision, METADATA, winnerFirst } from '../../base/couchdb-revision';
+import {
+  DELETED_BRANCH,
+  inventRevisionId,
+  isRevision,
+  METADATA,
+  NAMED_WINNER,
+  rankLeaves,
+} from '../../base/couchdb-revision';
 import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -137,7 +144,7 @@ function stripMetadataFields(names: readonly string[], result: OptionalJson, { l
 
 /** The only fields of a PouchDB document that may begin with an underscore, apart from those of a replication's. */
 export const POUCHDB_FIELDS = [
-  ...METADATA.filter((name) => name !== DELETED_BRANCH),
+  ...METADATA.filter((name) => name !== DELETED_BRANCH && name !== NAMED_WINNER),
   '_attachments',
   '_deleted',
   '_access',
@@ -145,11 +152,11 @@ export const POUCHDB_FIELDS = [
 ];
 
 /** Puts the winner first, and lists the other leaves in its `_conflicts`. Deletions go last. */
-export function asPouchDbLeaves(siblings: readonly OptionalJson[]): readonly OptionalJson[] {
+export function asPouchDbLeaves(siblings: readonly OptionalJson[], namedWinner?: string): readonly OptionalJson[] {
   const leaves = siblings
     .filter((one) => one !== undefined)
     .map((one) => ({ _id: 'document', _rev: inventRevisionId(one), ...fieldsOf(one) }));
-  const [winner, ...losers] = leaves.every(isRevision) ? leaves.toSorted(winnerFirst) : leaves;
+  const [winner, ...losers] = leaves.every(isRevision) ? rankLeaves(leaves, namedWinner) : leaves;
   if (losers.length === 0) return siblings;
 
   const deletions = siblings.filter((one) => one === undefined);

@@ -1,5 +1,5 @@
 // The name and the colour of each version of a conflict. The inputs, the table and the headline share them.
-import { isRevision, shortRevisionId, winnerFirst } from '../../../base/couchdb-revision';
+import { isRevision, rankLeaves, shortRevisionId } from '../../../base/couchdb-revision';
 import type { Conflict } from '../../../conflicts/model/field';
 import { sideName } from '../../../conflicts/model/intended';
 import { versionColourIndex } from '../../format/version-colours';
@@ -29,7 +29,7 @@ export function versionColumns(
   hasWinner: boolean,
 ): VersionColumns {
   const versions: readonly unknown[] = conflict.siblings;
-  const [winner] = hasWinner ? versions.filter(isRevision).sort(winnerFirst) : [];
+  const [winner] = hasWinner ? rankLeaves(versions.filter(isRevision), conflict.namedWinner) : [];
   const revisionOf = (version: unknown) =>
     isRevision(version) ? `${shortRevisionId(version._rev)}${version === winner ? ', winner' : ''}` : undefined;
 
