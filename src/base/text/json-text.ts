@@ -30,7 +30,7 @@ export interface JsonText {
 }
 
 /** Deep enough for real data; prevents a stack overflow in the parser. */
-const MAX_DEPTH = 1000;
+export const MAX_DEPTH = 1000;
 
 /** Throws LabError `bad-json` with the line and column. */
 export function parseJson(text: string): JsonText {

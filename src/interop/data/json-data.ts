@@ -10,7 +10,7 @@ export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): Da
   if (isLines) return listToDataFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
   const items = findItemArray(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
-  if (items !== undefined) return listToDataFile('JSON', items, notes);
+  if (items !== undefined) return listToDataFile('JSON', items, [...notes, ...envelopeNotes(root)]);
   if (!isObject(root)) return rejectData('it contains a single value, but an import needs an object or an array');
   const entries = Object.entries(root).map(([key, value], i) => ({
     location: `key ${i + 1}`,
@@ -28,6 +28,13 @@ function findItemArray(value: unknown): readonly unknown[] | undefined {
   const inner = Object.values(value).filter((field) => typeof field === 'object' && field !== null);
   const [list] = inner;
   return inner.length === 1 && Array.isArray(list) && list.length > 0 && list.every(isObject) ? list : undefined;
+}
+
+/** Names the fields beside the array that `findItemArray` has unwrapped. */
+function envelopeNotes(root: unknown): readonly string[] {
+  const fields = isObject(root) ? Object.entries(root) : [];
+  const ignored = fields.flatMap(([name, value]) => (Array.isArray(value) ? [] : `“${name}”`));
+  return ignored.length === 0 ? [] : [`The fields beside the list are ignored: ${ignored.join(', ')}.`];
 }
 
 function listToDataFile(format: string, items: readonly Located[], notes: readonly string[]): DataFile {

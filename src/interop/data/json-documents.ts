@@ -69,4 +69,13 @@ function parseJsonLines(text: string, expectsLines: boolean, maxLines: number): 
   });
 }
 
+/** Accepts JSON Lines whose last line is cut off, so that their reader can name that line. */
+export function isJsonOrJsonLines(text: string): boolean {
+  if (isValidJson(text)) return true;
+
+  const lines = text.split(/[\r\n]/).filter((line) => line.trim() !== '');
+  const isCutOff = lines.length > 1 && /^\s*[[{]/.test(lines.at(-1) ?? '');
+  return (isCutOff ? lines.slice(0, -1) : lines).every(isValidJson);
+}
+
 const isValidJson = (text: string): boolean => tryParseJson(text) !== undefined;

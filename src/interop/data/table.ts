@@ -63,9 +63,22 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
         : []),
       ...(all.some(({ number }) => number < header) ? [`The text above row ${header} is ignored.`] : []),
       ...notes,
+      ...shortRowNotes(
+        body.filter((row) => !excluded.has(row)),
+        width,
+      ),
       ...parsed.notes,
     ],
   };
+}
+
+function shortRowNotes(rows: readonly NumberedRow[], width: number): readonly string[] {
+  const [first, ...others] = rows.filter(({ cells }) => cells.length < width);
+  if (first === undefined) return [];
+
+  const count = `Row ${first.number} has ${first.cells.length} of ${width} cells`;
+  if (others.length > 0) return [`${count}. It is the first of ${others.length + 1} rows that lack cells.`];
+  return [first === rows.at(-1) ? `${count}, so the file may be cut off.` : `${count}.`];
 }
 
 function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[], options: ImportOptions) {

@@ -1,8 +1,9 @@
 // Detects the type of a user-supplied file from its content. The file name is used only when the content is ambiguous.
 
-import { beginsWith } from '../../base/bytes';
+import { beginsWith, utf8 } from '../../base/bytes';
 import { decodeText } from '../../base/text/decode-text';
 import { tryParseJson } from '../../base/text/json-text';
+import { isZip } from '../../base/zip-entries';
 import { isLessonText } from '../../course/lessons/lesson';
 import { parseCouchDbExport } from '../data/couchdb';
 import { parseCsvRows } from '../data/csv-rows';
@@ -11,7 +12,7 @@ import { detectDatabaseExport, parseResponseBody } from '../data/database-export
 import { parseDynamoDbExport } from '../data/dynamodb';
 import { fixedLayoutFile } from '../data/entries';
 import { jsonToDataFile } from '../data/json-data';
-import { parseJsonDocuments } from '../data/json-documents';
+import { isJsonOrJsonLines, parseJsonDocuments } from '../data/json-documents';
 import { readLevelDbFiles, readZippedLevelDb } from '../data/leveldb-data';
 import { parseSiblingsResponse, rejectBinaryResponse } from '../data/multipart';
 import { isObject } from '../data/records';
@@ -31,7 +32,7 @@ export type DetectedFile =
   | { readonly is: 'data'; readonly data: DataFile };
 
 export interface RingsideFile {
-  readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script' | 'comparison';
+  readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script' | 'comparison' | 'conflict';
   readonly text: string;
 }
 
@@ -48,9 +49,9 @@ export type FileContent = Uint8Array | readonly [path: string, bytes: Uint8Array
 /** Throws LabError `bad-encoding` or `bad-data`. The message is a clause, such as “it is empty”. */
 export function detectFile(name: string, bytes: FileContent, options: DetectOptions = {}): DetectedFile {
   if (!(bytes instanceof Uint8Array)) return { is: 'data', data: readLevelDbFiles(bytes) };
-  if (beginsWith(bytes, ZIP)) return { is: 'data', data: readZippedLevelDb(bytes) };
-  if (beginsWith(bytes, OLD_OFFICE)) return rejectData('it is a spreadsheet or office document: export it as CSV');
-  if (beginsWith(bytes, GZIP)) return rejectData('it is compressed with gzip: decompress it first');
+  if (isZip(bytes)) return { is: 'data', data: readZippedLevelDb(bytes) };
+  const unsupported = unsupportedReason(bytes);
+  if (unsupported !== undefined) return rejectData(unsupported);
   const text = stripCodeFence(decodeFile(bytes, options));
   const own = options.format === undefined || options.expectsScript ? detectRingsideFileKind(text) : undefined;
   if (own !== undefined) return { is: own, text };
@@ -58,12 +59,15 @@ export function detectFile(name: string, bytes: FileContent, options: DetectOpti
   if (text.trim() === '') return rejectData('it is empty');
   if (options.format === undefined && readFormatField(text) === 'data')
     return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', { entries: keysFromJson(text) }) };
-  const format = options.format ?? detectHistoryFormat(text);
+  if (options.format === undefined && isConflictFile(text)) return { is: 'conflict', text };
+  const format = options.format ?? detectHistoryFormat(text, name);
   if (format === 'jepsen' || format === 'shiviz') return { is: 'history', format, text };
   const data = format === undefined ? detectDatabaseExport(text, name) : READERS[format](text, name);
   if (data !== undefined) return { is: 'data', data };
   const isJsonLines = /^\s*\{.*\}\s*[\r\n]\s*\{/.test(text);
-  if (options.expectsScript && startsLikeJsonObject(text) && !isJsonLines) return { is: 'script', text };
+  const isNamedAsLines = guessGenericFormat(name, text) === 'jsonl';
+  if (options.expectsScript && startsLikeJsonObject(text) && !isJsonLines && !isNamedAsLines)
+    return { is: 'script', text };
   return { is: 'data', data: READERS[guessGenericFormat(name, text)](text, name) };
 }
 
@@ -110,11 +114,27 @@ function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
   return format === undefined && startsLikeJsonObject(text) && hasTopLevelSteps(text) ? 'script' : undefined;
 }
 
-/** True if the JSON has a top-level `steps` array, or is invalid but mentions one. */
+/** True if the JSON has top-level `steps`, or is invalid but mentions such an array. JSON Lines are never a script. */
 function hasTopLevelSteps(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
   const file = tryParseJson(text);
-  return !isObject(file) || 'steps' in file;
+  return isObject(file) ? 'steps' in file : !isJsonOrJsonLines(text);
+}
+
+/** The fields of a `check-merge` file beside its sides. */
+const CONFLICT_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];
+const CONFLICT_SETTINGS = ['imports', 'signature', 'model', 'conflicts'];
+
+/** True for an object with the sides of a conflict, and either its merge function or no field of other data. */
+function isConflictFile(text: string): boolean {
+  const file = /"(siblings|remote)"\s*:/.test(text) ? tryParseJson(text) : undefined;
+  if (!isObject(file)) return false;
+
+  const sides = Array.isArray(file.siblings) ? ['siblings'] : ['local', 'remote'];
+  if (!sides.every((name) => name in file) || !CONFLICT_FIELDS.some((name) => name in file)) return false;
+
+  const known = [...sides, ...CONFLICT_FIELDS, ...CONFLICT_SETTINGS];
+  return 'mergeFunction' in file || Object.keys(file).every((name) => known.includes(name));
 }
 
 /** Matches `commandLog()` output, and a bare list of script steps, for which the run parser has a helpful error. */
@@ -123,6 +143,7 @@ const isCommandList = (text: string): boolean =>
 
 function guessGenericFormat(name: string, text: string): 'csv' | 'json' | 'jsonl' {
   if (/\.(jsonl|ndjson)$/i.test(name)) return 'jsonl';
+  if (/\.[ct]sv$/i.test(name) && !isJsonOrJsonLines(text)) return 'csv';
   return /^\s*[[{]/.test(text) || /\.json$/i.test(name) ? 'json' : 'csv';
 }
 
@@ -132,10 +153,26 @@ function csvToDataFile(text: string): DataFile {
   return { format: `CSV with ${dialect}`, read: (options) => readTable(rows, options) };
 }
 
-const ZIP = [0x50, 0x4b];
-/** The file signature of Excel and Word before 2007. */
-const OLD_OFFICE = [0xd0, 0xcf, 0x11, 0xe0];
-const GZIP = [0x1f, 0x8b];
+const PICTURE = 'it is a picture: choose a file with data, a history or a run';
+
+/** File signatures, each with the reason why such a file cannot be opened. */
+const UNSUPPORTED_FILES: readonly (readonly [signature: readonly number[], reason: string])[] = [
+  [[0xd0, 0xcf, 0x11, 0xe0], 'it is a spreadsheet or office document: export it as CSV'], // Excel and Word before 2007
+  [[0x1f, 0x8b], 'it is compressed with gzip: decompress it first'],
+  [[...utf8('%PDF-')], 'it is a PDF document: export its data as CSV'],
+  [[0x89, ...utf8('PNG')], PICTURE],
+  [[0xff, 0xd8, 0xff], PICTURE], // JPEG
+  [[...utf8('GIF87a')], PICTURE],
+  [[...utf8('GIF89a')], PICTURE],
+  [[...utf8('II*'), 0], PICTURE], // TIFF
+  [[...utf8('MM'), 0, ...utf8('*')], PICTURE],
+];
+
+function unsupportedReason(bytes: Uint8Array): string | undefined {
+  // WebP shares its container with audio and video, and names its type after the container's size.
+  if (beginsWith(bytes, [...utf8('RIFF')]) && beginsWith(bytes.subarray(8), [...utf8('WEBP')])) return PICTURE;
+  return UNSUPPORTED_FILES.find(([signature]) => beginsWith(bytes, signature))?.[1];
+}
 
 /**
  * Extracts data that was copied from a chat or a README together with its Markdown code fence. Keeps line numbers by

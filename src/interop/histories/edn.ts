@@ -1,5 +1,7 @@
 // Parses EDN, Clojure's data notation, and prints values canonically so that they can be compared as strings.
 import { parseEDNString } from 'edn-data';
+import { MAX_DEPTH } from '../../base/text/json-text';
+import { rejectData } from '../data/data-file';
 
 /**
  * Returns the top-level values, or undefined if brackets or quotes are unbalanced. Maps become Maps, sets become Sets,
@@ -32,16 +34,21 @@ export function parseEdn(text: string): readonly unknown[] | undefined {
 export const withoutTag = (value: unknown): unknown =>
   typeof value === 'object' && value !== null && 'tag' in value && 'val' in value ? value.val : value;
 
-/** Prints a parsed EDN or JSON value as canonical EDN, with map entries and set elements sorted. */
-export function ednText(value: unknown): string {
+/** Prints a parsed EDN or JSON value as canonical EDN, with map entries and set elements sorted. Throws LabError `bad-data`. */
+export const ednText = (value: unknown): string => nestedText(value, 1);
+
+function nestedText(value: unknown, depth: number): string {
   if (value === null || value === undefined) return 'nil';
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object') return String(value);
-  if (value instanceof Set) return `#{${[...value].map(ednText).sort().join(' ')}}`;
-  if (Array.isArray(value)) return `[${value.map(ednText).join(' ')}]`;
+  if (depth > MAX_DEPTH) return rejectData(`brackets are nested more than ${MAX_DEPTH} deep`);
+
+  const innerText = (inner: unknown): string => nestedText(inner, depth + 1);
+  if (value instanceof Set) return `#{${[...value].map(innerText).sort().join(' ')}}`;
+  if (Array.isArray(value)) return `[${value.map(innerText).join(' ')}]`;
   const entries = value instanceof Map ? [...value] : Object.entries(value);
   return `{${entries
-    .map((entry) => entry.map(ednText).join(' '))
+    .map((entry) => entry.map(innerText).join(' '))
     .sort()
     .join(', ')}}`;
 }

@@ -1,4 +1,5 @@
 // Opens a Jepsen history or a ShiViz log.
+import { isJsonOrJsonLines } from '../data/json-documents';
 import { checkHistory, type HistoryCheck } from './check-history';
 import { ednText } from './edn';
 import { isJepsen, type JepsenEvent, parseJepsen } from './jepsen-events';
@@ -26,9 +27,12 @@ export interface ParsedHistory {
   readonly check?: (initial?: string) => HistoryCheck;
 }
 
-export function detectHistoryFormat(text: string): HistorySource['format'] | undefined {
+export function detectHistoryFormat(text: string, name = ''): HistorySource['format'] | undefined {
   if (isJepsen(text)) return 'jepsen';
-  return isShiviz(text) ? 'shiviz' : undefined;
+
+  // A table or a damaged JSON file can have objects that look like vector clocks.
+  const isNamedAsData = /\.([ct]sv|jsonl?|ndjson)$/i.test(name);
+  return isShiviz(text, isNamedAsData) && !isJsonOrJsonLines(text) ? 'shiviz' : undefined;
 }
 
 /** Throws LabError `bad-data` if the text is invalid. */

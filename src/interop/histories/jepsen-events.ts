@@ -2,7 +2,7 @@
 import { rejectData } from '../data/data-file';
 import { parseJsonDocuments } from '../data/json-documents';
 import { isObject } from '../data/records';
-import { parseEdn, withoutTag } from './edn';
+import { ednText, parseEdn, withoutTag } from './edn';
 import { checkEventCount, MAX_EVENTS } from './space-time';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -93,7 +93,8 @@ function parseEventMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEv
 }
 
 /** Strips the leading colon that some EDN-to-JSON converters leave on keywords. */
-const keywordName = (value: unknown): string => String(value).replace(/^:/, '');
+const keywordName = (value: unknown): string =>
+  typeof value === 'object' ? ednText(value) : String(value).replace(/^:/, '');
 
 function fieldsOf(tagged: unknown): Readonly<Record<string, unknown>> {
   const map = withoutTag(tagged);

@@ -14,12 +14,14 @@ const HEADER_SEARCH_LINES = 5;
 const findPatternLine = (lines: readonly string[]): number =>
   lines.slice(0, HEADER_SEARCH_LINES).findIndex((line) => line.includes('(?<clock>'));
 
-export function isShiviz(text: string): boolean {
+/** `isNamedAsData` rules out a log that does not describe its own format. */
+export function isShiviz(text: string, isNamedAsData: boolean): boolean {
   const lines = text
     .slice(0, 20_000)
     .split(/[\r\n]+/)
     .filter((line) => line.trim() !== '');
   if (findPatternLine(lines) !== -1) return true;
+  if (isNamedAsData) return false;
   if (/^=== .* ===$/.test(lines[0] ?? '') && /\{\\?"[^"]+"\s*:\s*\d/.test(text)) return true;
   return lines.filter(hasVectorClock).length * 3 > lines.length;
 }
@@ -129,12 +131,12 @@ function parseClock(text: string): ReadonlyMap<string, number> {
   return new Map(entries.every(([, count]) => Number.isInteger(count)) ? entries : []);
 }
 
-/** True if the line contains a vector clock and, outside it, one of its host names. This rules out unrelated JSON. */
+/** True if the line has a vector clock and, outside it, one of its host names. A JSON field's name does not count. */
 function hasVectorClock(line: string): boolean {
   const clock = CLOCK.exec(line)?.[0];
   if (clock === undefined) return false;
   const normaliseWords = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
-  const rest = normaliseWords(line.replace(clock, ' '));
+  const rest = normaliseWords(line.replace(clock, ' ').replace(/"[^"]*"\s*:/g, ' '));
   return [...parseClock(clock).keys()].some((host) => rest.includes(normaliseWords(host)));
 }
 

@@ -1,5 +1,5 @@
 // Opens a file according to its detected type. Runs, scripts, lessons and exercise results open alongside the main cluster; data
-// opens in the import dialog. Errors appear as toasts and leave the page unchanged.
+// opens in the import dialog, and a conflict in the debugger. Errors appear as toasts and leave the page unchanged.
 
 import { LabError, thrownMessage } from '../../../../base/lab-error';
 import { startNarrator } from '../../../../course/lessons/narration-client';
@@ -14,7 +14,7 @@ import { toast } from '../../../browser/toast';
 import { startLesson } from '../../../session/commands';
 import { importProgress, storedProgress } from '../../../state/course-progress';
 import { openRuns } from '../../../state/open-run';
-import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
+import { CLUSTER_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { lessonHash } from '../sharing/run-names-and-links';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -22,13 +22,15 @@ import type { DroppedItems } from './dropped-items';
 import { readDroppedFiles } from './folder-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
 
+type UnopenedFile = Omit<SelectedFile, 'opened'>;
+
 export async function openFiles(dropped: DroppedItems): Promise<void> {
   const [{ name } = { name: '' }] = dropped;
   await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped)));
 }
 
 /** Opens a file again with the encoding or format that the user selected. */
-export async function reopenFile({ name, content, options }: SelectedFile, change: OpenOptions): Promise<void> {
+export async function reopenFile({ name, content, options }: UnopenedFile, change: OpenOptions): Promise<void> {
   await withErrorToast(name, () => openContent(name, content, { ...options, ...change }));
 }
 
@@ -68,6 +70,21 @@ async function openScript(name: string, text: string): Promise<void> {
   if (isOpen) useUiStore.getState().choose({ stage: 'ring', keptFigure: undefined });
 }
 
+async function openConflict(file: UnopenedFile, text: string): Promise<void> {
+  const [{ loadForm }, { importConflict }] = await withChunkRetry(() =>
+    Promise.all([import('../../debugger/conflict-form'), import('../../debugger/conflict-import')]),
+  );
+  await loadForm();
+  if (!importConflict(text, false)) throw new LabError('bad-data', 'it is not a valid conflict.');
+  navigate(DEBUG_CONFLICT_ROUTE);
+
+  const importAsData = (): void => {
+    navigate(CLUSTER_ROUTE);
+    void reopenFile(file, { format: 'json' });
+  };
+  toast(`“${file.name}” was opened as a conflict.`, { action: { label: 'Import as data', onClick: importAsData } });
+}
+
 /** `options` is undefined the first time a file is opened. */
 async function openContent(name: string, content: FileContent, options?: OpenOptions): Promise<void> {
   const opened = await withChunkRetry(() => openFileInWorker(name, content, options ?? {})).catch((thrown: unknown) => {
@@ -87,6 +104,10 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
   useUiStore.getState().choose({ dialog: undefined });
   if (opened.is === 'result') {
     await openSharedRun(opened.run);
+    return;
+  }
+  if (opened.is === 'conflict') {
+    await openConflict({ name, content, options: options ?? {} }, opened.text);
     return;
   }
   const { is, text } = opened;
