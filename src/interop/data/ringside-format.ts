@@ -54,7 +54,8 @@ export const keysAsCsv = (stored: readonly StoredKey[]): string =>
 
 function encodeCell(value: PlainValue): readonly [type: string, text: string] {
   if (value instanceof Uint8Array) return ['bytes', `0x${hexOf(value)}`];
-  return typeof value === 'string' ? ['text', escapeFormula(value)] : ['json', escapeFormula(JSON.stringify(value))];
+  // JSON is never a formula: only a number can begin with a sign.
+  return typeof value === 'string' ? ['text', escapeFormula(value)] : ['json', JSON.stringify(value)];
 }
 
 // A leading apostrophe stops a spreadsheet from evaluating a formula. Text that already looks escaped gets another
@@ -90,8 +91,12 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
   const header = headerRowIndex(rows);
   for (const [i, cells] of rows.entries()) {
     if (i <= header || cells.every((cell) => cell.trim() === '')) continue;
-    const [key = '', , text = ''] = cells;
+    const [key = '', , text] = cells;
     const location = `row ${i + 1}`;
+    if (text === undefined) {
+      skipped.push({ location, reason: `it has ${cells.length} of ${COLUMNS.length} cells` });
+      continue;
+    }
     const type = typeCellOf(cells);
     const value = decodeCell(type, unescapeFormula(text));
     if (value === undefined) {

@@ -18,10 +18,15 @@ const COLUMNS = [
   'values',
 ];
 
+/** Matches what a spreadsheet would evaluate. A negative number is no formula. */
+const FORMULA = /^(?!-\d+(\.\d+)?(e[+-]\d+)?$)[=+\-@\t\r＝＋－＠]/;
+
+const escapeFormula = (cell: unknown): unknown => (typeof cell === 'string' && FORMULA.test(cell) ? `'${cell}` : cell);
+
 const requestsCsv = (events: readonly LabEvent[], options: Options): string =>
   stringify(
-    collectOperations(events).map((traced) => requestRow(traced)),
-    { header: true, columns: COLUMNS, escape_formulas: true, bom: true, ...options },
+    collectOperations(events).map((traced) => requestRow(traced).map(escapeFormula)),
+    { header: true, columns: COLUMNS, bom: true, ...options },
   );
 
 export const exportCsv = (events: readonly LabEvent[]): string => requestsCsv(events, {});

@@ -74,7 +74,7 @@ it('JSON and CSV exports round-trip special characters, siblings and data on a d
     new Map([...AWKWARD, ['cart', expect.anything()]]),
   );
   const csv = keysAsCsv(stored);
-  expect(csv).not.toMatch(/(^|,)"?[=+@-]/m);
+  expect(csv.match(/(?<=^|,)"?[=+@-].*/gm)).toEqual(['-5.5']);
   for (const text of [
     keysAsJson(stored),
     csv,
