@@ -158,8 +158,10 @@ async function finishLesson(page: Page): Promise<void> {
   await press(page, 'Back to the assignment');
 }
 
-const canvasSheet = ([a, b, c]: readonly string[]) =>
-  `Student,ID,SIS Login ID,Section,Quiz (1),Quorums (2)\nPoints Possible,,,,5,10\n"Lee, Ann",12,,A,4.50,${b}\n"Lee, Ann",11,,A,,${a}\n"Roe, Zoë",13,,A,EX,${c}\nAbsent,14,,A,,\n`;
+const CANVAS_SHEET =
+  'Student,ID,SIS Login ID,Section,Quiz (1),Quorums (2)\nPoints Possible,,,,5,10\n"Lee, Ann",12,,A,4.50,\n"Lee, Ann",11,,A,,\n"Roe, Zoë",13,,A,EX,\nAbsent,14,,A,,\n';
+const filledCanvasSheet = ([a, b, c]: readonly string[]) =>
+  `Student,ID,SIS Login ID,Section,Quorums (2)\nPoints Possible,,,,10\n"Lee, Ann",12,,A,${b}\n"Lee, Ann",11,,A,${a}\n"Roe, Zoë",13,,A,${c}\nAbsent,14,,A,\n`;
 const moodleSheet = (grades: readonly string[]) =>
   `\ufeffIdentifier,"Full name",Grade,"Maximum Grade","Last modified (grade)"\r\n${grades.map((grade, i) => `"Participant ${i + 1}","A name",${grade},100.00,-\r\n`).join('')}`;
 
@@ -190,8 +192,8 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   await followLink(page, 'grade submissions');
   await upload(page, 'Choose assignment file', 'quorums.json', file);
   await upload(page, 'Choose submissions', 'submissions.zip', zipSync({ 'leeann_11_901_work.json': work }));
-  await upload(page, 'Choose grade sheet', 'canvas.csv', canvasSheet(['', '', '']));
-  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(canvasSheet(['10', '', '']));
+  await upload(page, 'Choose grade sheet', 'canvas.csv', CANVAS_SHEET);
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet(['10', '', '']));
 });
 
 test('the grader asks for a missing maximum, offers decimal commas and keeps a download anonymous', async ({
@@ -290,8 +292,8 @@ test('an assignment is built, submitted by three students and exported to Canvas
     'roezoë_13_903_work.json.txt': third,
   };
   await upload(page, 'Choose submissions', 'submissions.zip', zipSync(canvas));
-  await upload(page, 'Choose grade sheet', 'canvas.csv', canvasSheet(['', '', '']));
-  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(canvasSheet(['9', '7', '1']));
+  await upload(page, 'Choose grade sheet', 'canvas.csv', CANVAS_SHEET);
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet(['9', '7', '1']));
 
   const moodle = zipSync({
     'Ann Lee_1_assignsubmission_file/work.json': first,

@@ -29,6 +29,10 @@ export const WHICH_SHEET = {
 /** Moodle's “No” in several languages. */
 const NO = /^(No|Nein|Non|Nee|Não|Ne|Nej|Nei|Nie|Ei|Hayır|Нет|لا|いいえ|否)$/i;
 
+/** The columns by which Canvas identifies a student. */
+const CANVAS_STUDENT_HEADING =
+  /^(Student|(Last|First)Name|ID|SIS (User|Login) ID|Integration ID|Root Account|Section)$/i;
+
 /** A grade in the sheet that is not the computed one, and that the teacher may want to keep. */
 export interface GradeDifference {
   readonly row: SheetStudent;
@@ -56,7 +60,7 @@ const replacementText = ({ label }: SheetStudent, before: string, after: string)
 export interface FillOptions {
   /** Applies if the sheet states no maximum. */
   readonly maximum?: number | undefined;
-  /** Decides each `GradeDifference`. The default is `keepsByDefault`. */
+  /** Decides each `GradeDifference`. Without it, only those for which `isTeachersGrade` holds are kept. */
   readonly keepsGrade?: ((row: SheetStudent, cause: GradeDifference['cause']) => boolean) | undefined;
 }
 
@@ -91,6 +95,8 @@ export function findGradeColumn({ headings, lms }: Sheet, title: string, chosen?
 
 /** Returns -1 if the sheet has no column for comments on the grades in `column`. */
 function findCommentColumn({ headings, lms }: Sheet, column: number): number {
+  if (lms === 'Canvas') return -1;
+
   const plain = headings.map((heading) => heading.normalize('NFKC').toLowerCase());
   const exported = plain[column]?.replace(/\([^()]*\)$/, '(feedback)');
   const named = plain.findIndex((heading, i) => i !== column && ['feedback comments', exported].includes(heading));
@@ -99,6 +105,12 @@ function findCommentColumn({ headings, lms }: Sheet, column: number): number {
   // In every language, the comments follow “Last modified (grade)”, the last heading with brackets.
   const modified = headings.findLastIndex((heading) => /[)）]$/.test(heading));
   return modified > column && headings[modified + 1] ? modified + 1 : -1;
+}
+
+/** Canvas imports every column, and takes a blank or stale cell for a change. Undefined means all columns. */
+export function keptColumns({ lms, headings }: Sheet, column: number): readonly number[] | undefined {
+  if (lms !== 'Canvas') return undefined;
+  return headings.flatMap((heading, i) => (i === column || CANVAS_STUDENT_HEADING.test(heading) ? i : []));
 }
 
 export const statesMaximum = (sheet: Sheet, column: number): boolean => maximumPointsText(sheet, [], column) !== '';
@@ -167,7 +179,7 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
     let isKept = state === 'equal' && (comment === undefined || previous.isSame);
     if (state === 'outdated' && previous.remark === '') notes.add(replacementText(row, cell.value, computed));
     else if (state !== 'equal' && state !== 'ungraded') {
-      isKept = options.keepsGrade?.(row, state) ?? keepsByDefault(state, previous);
+      isKept = options.keepsGrade?.(row, state) ?? isTeachersGrade(state, previous);
       differences.push({ row, inSheet: cell.value || 'no grade', computed, cause: state, isKept });
     }
     if (isKept) {
@@ -189,11 +201,12 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
 
   const omitted = sheet.lms === 'Moodle' ? sheet.rows.filter((row) => !filled.has(row)) : [];
-  return { text: editSheet(sheet, values, omitted), filled: filled.size, unchanged, differences, notes: [...notes] };
+  const text = editSheet(sheet, { values, omitted, columns: keptColumns(sheet, column) });
+  return { text, filled: filled.size, unchanged, differences, notes: [...notes] };
 }
 
-/** A grade stays if it is surely the teacher's, or if it may be and has their remark. */
-const keepsByDefault = (cause: GradeDifference['cause'], { remark }: PreviousGrading): boolean =>
+/** Whether a grade is surely the teacher's, or may be and has their remark. */
+const isTeachersGrade = (cause: GradeDifference['cause'], { remark }: PreviousGrading): boolean =>
   cause === 'adjusted' || (cause !== 'outdated' && remark !== '');
 
 /** Compares the sheet's grade with the computed one. It is `outdated` if Ringside gave it, for other work. */

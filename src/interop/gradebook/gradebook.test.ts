@@ -223,11 +223,12 @@ describe('grading a Canvas download', () => {
     expect(eve).toMatchObject({ student: "'=cmd()\nEve", feedback: expect.stringContaining('Use the key cart:') });
   });
 
-  it('fills in only the grade cells of the Canvas grade sheet', () => {
-    const sheet = (first: string, second: string) =>
-      `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,${first}\r\n\r\n"Lee, Ann",1,"",,${second}\r\nEve,3,,,EX\r\nBo,4,,,2`;
-    const { text, notes, differences } = fill(sheet('', '1'), gradebook);
-    expect(text).toBe(sheet('3', '3'));
+  it('fills in only the grade cells of the Canvas grade sheet, and drops other assignments', () => {
+    const sheet = `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,\r\n\r\n"Lee, Ann",1,"",,1\r\nEve,3,,,EX\r\nBo,4,,,2`;
+    const { text, notes, differences } = fill(sheet, gradebook);
+    expect(text).toBe(
+      `\ufeffStudent,ID,Section,Quorums (9)\r\n    Points Possible,,,3.00\r\n"Lee, Ann",2,"a\r\n""b""",3\r\n\r\n"Lee, Ann",1,"",3\r\nEve,3,,EX\r\nBo,4,,2`,
+    );
     expect(differences).toMatchObject([{ inSheet: '1', computed: '3', isKept: false }]);
     expect(notes.join()).toMatch(/excused: Eve.*review: Bo/);
     expect(fill('Student,ID,Quorums\nAnn Lee,1.0,', gradebook).text).toContain('1.0,3');

@@ -52,6 +52,8 @@ export interface StudentGrade {
   readonly flags: readonly string[];
   /** The account's submissions under other ids, which scored no more. */
   readonly others?: readonly { readonly id: string; readonly points: number }[];
+  /** The points of the latest file, if an earlier one with the same id counts. */
+  readonly latestPoints?: number | undefined;
   /** Set if the course site hides who this is. Labels and flags then leave out the typed name and id. */
   readonly isAnonymous?: boolean;
 }
@@ -101,12 +103,9 @@ export async function gradeClass(
         items.map((item) => ({ ...item, ...byText.get(item.result) })),
       ),
     );
-    // Keep the best grade, not the latest: a later upload with a mistyped id would fail, because exercise variants
-    // depend on the id. An upload that could not be graded ranks highest, so that the teacher reviews it.
-    const best = grades.reduce((a, b) => ((b.points ?? Infinity) > (a.points ?? Infinity) ? b : a));
-    const others = grades.filter((other) => other !== best);
-    for (const { file } of others) replaced.set(file, best.file);
-    return { ...best, others: others.map(({ id, items }) => ({ id, points: sumPoints(items) })) };
+    const best = bestGrade(grades);
+    for (const { file } of grades) if (file !== best.file) replaced.set(file, best.file);
+    return { ...best, ...comparedWithOthers(best, grades) };
   });
 
   const files = roster.files.map((file) => {
@@ -114,6 +113,35 @@ export async function gradeClass(
     return by === undefined ? file : supersededFile(file.path, by);
   });
   return { assignment, students: withFlags(assignment, students), files };
+}
+
+/**
+ * Returns the best grade, and of equal ones the first. An upload that could not be graded wins if it might be better,
+ * so that the teacher reviews it.
+ */
+export function bestGrade(grades: readonly StudentGrade[]): StudentGrade {
+  const mostPoints = ({ items }: StudentGrade): number =>
+    sumPoints(items.map(({ status, points, maxPoints }) => ({ points: status === 'ungraded' ? maxPoints : points })));
+
+  return grades.reduce((best, next) => {
+    const lead = mostPoints(next) - mostPoints(best);
+    return lead > 0 || (lead === 0 && best.points === undefined && next.points !== undefined) ? next : best;
+  });
+}
+
+/** REQUIRES: `grades` are those of one student, newest first. */
+function comparedWithOthers(
+  best: StudentGrade,
+  grades: readonly StudentGrade[],
+): Pick<StudentGrade, 'others' | 'latestPoints'> {
+  const byId = [...groupBy(grades, ({ id }) => normalizeStudentId(id)).values()];
+  const others = byId.filter((own) => !own.includes(best)).map(bestGrade);
+  const [latest = best] = byId.find((own) => own.includes(best)) ?? [];
+
+  return {
+    others: others.map(({ id, items }) => ({ id, points: sumPoints(items) })),
+    latestPoints: latest === best ? undefined : sumPoints(latest.items),
+  };
 }
 
 /** `points` is set if the item earns partial credit. */
@@ -199,6 +227,9 @@ const otherSubmissionFlags = ({ others = [], isAnonymous }: StudentGrade): reado
       `Another submission, under ${isAnonymous ? 'another id' : `the id ${id}`}, scored ${points} points. The best submission counts.`,
   );
 
+const earlierFileFlags = ({ latestPoints }: StudentGrade): readonly string[] =>
+  latestPoints === undefined ? [] : [`The latest file scored ${latestPoints} points, so an earlier one counts.`];
+
 export function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
   const createDuplicateFinder = (keyOf: (student: StudentGrade) => string | undefined) => {
     const groups = groupBy(students, keyOf);
@@ -210,6 +241,7 @@ export function withFlags(assignment: Assignment, students: readonly StudentGrad
     others.length === 0 ? [] : [`${text} ${truncatedNameList(others.map(studentLabel))}.`];
   return students.map((student) => {
     const flags = [
+      ...earlierFileFlags(student),
       ...otherSubmissionFlags(student),
       ...changedIdFlags(student, students),
       ...flagWithNames('Same student id as', sameId(student)),

@@ -1,4 +1,4 @@
-// Groups collected files by student and picks the submission to grade.
+// Groups collected files by student and finds the submissions to grade.
 
 import { groupBy } from '../../base/collections';
 import { LabError, thrownMessage } from '../../base/lab-error';
@@ -28,8 +28,8 @@ export interface Upload {
 
 export interface Roster {
   /**
-   * The uploads to grade for each student: the newest submission per typed id, newest first. A student with no readable
-   * submission gets one unusable file, which explains the problem.
+   * The uploads to grade for each student, newest first. A student with no readable submission gets one unusable file,
+   * which explains the problem.
    */
   readonly students: readonly (readonly Upload[])[];
   readonly files: readonly Pick<Upload, 'path' | 'status' | 'note'>[];
@@ -60,17 +60,19 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
       normalizeStudentId(submission.student.id),
     ]);
   };
-  const newest = [...groupBy(uploads, studentKey).values()].map((own) =>
-    own.reduce((best, next) => (uploadRank(next) >= uploadRank(best) ? next : best)),
-  );
-  const chosen = new Map(newest.map((upload) => [studentKey(upload), upload]));
-  const files = uploads.map((upload): Roster['files'][number] => {
-    const { path, status, note } = upload;
-    const graded = chosen.get(studentKey(upload)) ?? upload;
-    return status === 'graded' && graded !== upload ? supersededFile(path, graded.path) : { path, status, note };
-  });
-  const students = [...groupBy(newest, (upload) => uploadOwnerKey(upload) ?? studentKey(upload)).values()];
-  return { students: students.map((own) => own.toSorted((a, b) => uploadRank(b) - uploadRank(a))), files };
+  const newestFirst = (own: readonly Upload[]) => own.toSorted((a, b) => uploadRank(b) - uploadRank(a));
+
+  const sameIds = [...groupBy(uploads, studentKey).values()]
+    .map((own) => newestFirst(own.toReversed()))
+    .map((own) => (own[0]?.submission === undefined ? own.slice(0, 1) : own));
+  // The newest file decides whose they are, because a student may have corrected their name.
+  const students = [
+    ...groupBy(sameIds, ([newest]) => newest && (uploadOwnerKey(newest) ?? studentKey(newest))).values(),
+  ];
+  return {
+    students: students.map((own) => newestFirst(own.flat())),
+    files: uploads.map(({ path, status, note }) => ({ path, status, note })),
+  };
 }
 
 /**

@@ -180,25 +180,30 @@ function splitRows(text: string, separator: string): readonly Row[] {
   }
 }
 
-/** Returns the sheet's text with new `values`, and without the rows `omitted`. */
-export function editSheet(
-  { text, separator }: Sheet,
-  values: ReadonlyMap<Cell, string>,
-  omitted: readonly Row[],
-): string {
+interface SheetEdit {
+  readonly values?: ReadonlyMap<Cell, string>;
+  readonly omitted?: readonly Row[];
+  /** The indexes of the columns to keep. Undefined keeps all. */
+  readonly columns: readonly number[] | undefined;
+}
+
+/** Returns the sheet's text with new `values`, and without the rows `omitted`. Other cells stay as they were written. */
+export function editSheet({ text, separator }: Sheet, { values, omitted = [], columns }: SheetEdit): string {
   const quoted = (value: string): string =>
     value.includes(separator) || /["\s]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
-  const replacements = [...values].map(([{ start, end }, value]) => ({ start, end, value: quoted(value) }));
-  const deletions = omitted.map((row) => {
-    const end = row.at(-1)?.end ?? 0;
-    return { start: row[0]?.start ?? 0, end: end + (text.startsWith('\r\n', end) ? 2 : 1), value: '' };
-  });
+  const edited = new Map([...(values ?? [])].map(([{ start }, value]) => [start, quoted(value)]));
+  const omittedStarts = new Set(omitted.map(([first]) => first?.start));
 
-  let result = '';
-  let at = 0;
-  for (const { start, end, value } of [...replacements, ...deletions].sort((a, b) => a.start - b.start)) {
-    result += text.slice(at, start) + value;
-    at = end;
-  }
-  return result + text.slice(at);
+  // `Sheet.rows` lacks the header and nearly empty rows, such as Canvas's posting policies.
+  const rows = splitRows(text, separator);
+  const lines = rows.map((row, i) => {
+    if (omittedStarts.has(row[0]?.start)) return '';
+
+    const kept = row.filter((_, column) => columns?.includes(column) ?? true);
+    const cells = kept.map(({ start, end }) => edited.get(start) ?? text.slice(start, end));
+    const lineEnd = text.slice(row.at(-1)?.end, rows[i + 1]?.[0]?.start);
+    return cells.join(separator) + lineEnd;
+  });
+  const byteOrderMark = text.slice(0, rows[0]?.[0]?.start);
+  return byteOrderMark + lines.join('');
 }
