@@ -71,6 +71,41 @@ test('after an import, the ring shows the key of the last caption, and the form 
   await expect(page.locator('[data-mechanism=ring]')).toContainText('i7 belongs');
 });
 
+test('nested JSON opens as data, and a conflict file in the debugger', async ({ page }) => {
+  await openQuiet(page);
+  await dropFile(page, 'ages.json', '{"alice":{"age":30},"bob":{"age":41}}');
+  await expect(page.getByRole('button', { name: 'Put 2 keys' })).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  const conflict = { base: { stock: 10 }, local: { stock: 7 }, remote: { stock: 12 } };
+  await dropFile(page, 'conflict.json', JSON.stringify(conflict, undefined, 4));
+  await expect(page).toHaveURL(/#debug-conflict$/);
+  await expect(page.getByRole('main')).toContainText(/stock\W+12/);
+
+  await page.getByRole('button', { name: 'Import as data' }).click();
+  await expect(page.getByRole('button', { name: 'Put 3 keys' })).toBeVisible();
+});
+
+test('an export that would lack requests is saved only if the user chooses it', async ({ page }) => {
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    await lab.load({ perSecond: 20, durationMs: 300, trace: 'counts' });
+    await lab.get('cart');
+  });
+  const downloads: string[] = [];
+  page.on('download', (download) => downloads.push(download.suggestedFilename()));
+
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Export', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Jepsen history' }).click();
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Requests of load1 were only counted');
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export the rest' }).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('["cart" nil]');
+  expect(downloads).toHaveLength(1);
+});
+
 test('an imported Jepsen history is checked, and contradictory operations are highlighted', async ({ page }) => {
   await openQuiet(page);
   const op = (type: string, f: string, value: string) => `{:type :${type}, :process 0, :f :${f}, :value ${value}}\n`;

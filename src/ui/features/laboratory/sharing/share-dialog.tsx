@@ -1,25 +1,17 @@
 // Dialog for sharing the displayed lesson or run as a link, file, embed or picture, or saving the run in this browser.
 
-import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { STAGE_NAMES, STAGES } from '../../../../base/view-names';
-import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
-import { EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
-import { exportKeysInWorker } from '../../../../interop/files/files-client';
 import { type Run, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
 import { saveRun } from '../../../../lab/runs/saved-runs';
 import { pageUrl } from '../../../browser/address';
-import { withChunkRetry } from '../../../browser/chunk-retry';
-import { download, saveJson } from '../../../browser/download';
-import { showError, withErrorToast } from '../../../browser/toast';
+import { saveJson } from '../../../browser/download';
+import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';
-import { Menu } from '../../../components/menu';
-import { MenuItem } from '../../../components/menu-item';
 import { SegmentedControl } from '../../../components/segmented-control';
-import { useLab, useViewSelector } from '../../../context/lab-context';
-import { toFileName } from '../../../format/file-name';
+import { useViewSelector } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { isBuiltInLesson } from '../../../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../../../session/session';
@@ -29,6 +21,7 @@ import { shownRun, useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
+import { ExportMenu } from './export-menu';
 import { LessonShareDialog } from './lesson-share-dialog';
 import { LinkField } from './link-field';
 import { defaultRunName, runFileName, runLink } from './run-names-and-links';
@@ -210,46 +203,5 @@ function PictureButtons() {
       <span className="text-ink-2">Picture of {STAGE_NAMES[stage]}</span>
       <SaveImageButtons diagram={stage} name={`${stage}${key === undefined ? '' : ` of ${key}`} at ${clockText(at)}`} />
     </p>
-  );
-}
-
-/** Menu for exporting the trace or the stored keys in other tools' formats. */
-function ExportMenu({ name }: { readonly name: string }) {
-  const lab = useLab();
-  const saveExport = (produce: () => Promise<BlobPart>, type: string, extension: string) =>
-    withErrorToast(async () =>
-      download(new Blob([await withChunkRetry(produce)], { type }), `${toFileName(name, 'run')}.${extension}`),
-    );
-  const saveTrace = (kind: ExportFormat) => {
-    const { type, extension } = EXPORTERS[kind];
-    void saveExport(() => exportTrace(kind, lab.events({ from: 0 }), Date.now()), type, extension);
-  };
-  return (
-    <Menu
-      align="start"
-      trigger={
-        <Button title="Export this run in another tool’s file format">
-          Export
-          <ChevronDown aria-hidden size="0.875rem" />
-        </Button>
-      }
-    >
-      {(Object.keys(EXPORTERS) as ExportFormat[]).map((kind) => (
-        <MenuItem key={kind} onSelect={() => saveTrace(kind)}>
-          {EXPORTERS[kind].title}
-        </MenuItem>
-      ))}
-      <hr className="my-1 border-line" />
-      {(Object.keys(KEY_EXPORT_FORMATS) as KeyExportFormat[]).map((form) => (
-        <MenuItem
-          key={form}
-          onSelect={() =>
-            void saveExport(() => exportKeysInWorker(form, lab), KEY_EXPORT_FORMATS[form].type, `keys.${form}`)
-          }
-        >
-          {KEY_EXPORT_FORMATS[form].title}
-        </MenuItem>
-      ))}
-    </Menu>
   );
 }
