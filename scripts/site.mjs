@@ -1,6 +1,6 @@
 // `npm run site [-- FILE]`: builds the page and writes it as a zip for any web host, without source maps. Works in a
 // fresh clone with only Node installed.
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { dist, ensureBuild } from './build.mjs';
 import { ensurePackages, requireNode } from './install.mjs';
@@ -12,7 +12,7 @@ if (extra !== undefined || !/^[^-].*\.zip$/i.test(name)) {
 }
 requireNode();
 if (!ensurePackages() || !ensureBuild()) process.exit(1);
-const { zipSync } = await import('fflate');
+const { unzipSync, zipSync } = await import('fflate');
 
 /** @type {Record<string, Uint8Array>} */
 const files = {};
@@ -22,6 +22,25 @@ for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).sort
   const text = readFileSync(path, 'latin1').replace(/\n\/\/# sourceMappingURL=\S+\s*$/, '\n');
   files[file.replaceAll('\\', '/')] = Buffer.from(text, 'latin1');
 }
+
 const target = resolve(process.env.INIT_CWD ?? '', name);
-writeFileSync(target, zipSync(files));
+const { tsImport } = await import('tsx/esm/api');
+const { OutputFiles } = await tsImport('../src/cli/output-files.ts', import.meta.url);
+
+function isSiteZip() {
+  try {
+    const pages = unzipSync(readFileSync(target), { filter: (file) => /^(index|join)\.html$/.test(file.name) });
+    return Object.keys(pages).length === 2;
+  } catch {
+    return false;
+  }
+}
+
+try {
+  const output = await new OutputFiles([]).reserve(target, { name: 'a zip of the page', matches: isSiteZip });
+  await output.write(zipSync(files));
+} catch (thrown) {
+  console.error(thrown instanceof Error ? thrown.message : thrown);
+  process.exit(1);
+}
 console.log(`Wrote ${target}. Unpack it into any folder of a web server with https.`);

@@ -336,7 +336,7 @@ test.skipIf(process.platform === 'win32')('the autograder runs in Gradescope’s
   expect(grade(solvedSubmission(assignment, 'Ann', 'a1'))).toMatchObject({
     score: 5,
     output_format: 'text',
-    output: expect.stringContaining('do not match the Gradescope account'),
+    extra_data: { flags: [expect.stringContaining('do not match the Gradescope account')] },
     tests: [{ score: 2, max_score: 2, status: 'passed' }, { score: 3 }],
   });
   expect(grade('{')).toMatchObject({ score: 0, output: expect.stringContaining('No readable submission') });

@@ -4,11 +4,13 @@ import { parseArgs } from 'node:util';
 import { type Zippable, zipSync } from 'fflate';
 import { utf8 } from '../base/bytes';
 import { LabError } from '../base/lab-error';
+import { loopbackWarning } from '../base/loopback-warning';
 import { type Assignment, sumPoints } from '../course/assignments/assignment';
 import { assignmentLink, assignmentText, parseAssignment } from '../course/assignments/assignment-file';
 import { verifyAssignment } from '../course/assignments/verify-assignment';
-import { readText, writeOutputFile } from './files';
+import { readText } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
+import { filesMatching, OutputFiles } from './output-files';
 import type { SubcommandMain } from './subcommand';
 
 /**
@@ -36,6 +38,9 @@ exec node source/lib/ringside-lab.js grade --assignment source/assignment.json -
 /** Unix file mode 755 in a zip entry. */
 const EXECUTABLE = { os: 3, attrs: 0o100755 * 2 ** 16 };
 
+/** The name of a zip's first file begins at byte 30. */
+const AUTOGRADERS = filesMatching('an autograder', /^PK.{28}setup\.sh/s);
+
 export const run: SubcommandMain = async (args, { usage }) => {
   const { positionals, values } = parseArgs({
     args: [...args],
@@ -45,10 +50,15 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const [file, extra] = positionals;
   if (file === undefined || extra !== undefined) throw new LabError('usage', usage);
   const assignment = parseAssignment(await readText(file));
+  const output = await new OutputFiles([file]).reserveIfGiven(values.gradescope, AUTOGRADERS);
   await verifyAssignment(assignment);
   console.log(`${values.url.replace(/#.*/, '')}#${assignmentLink(assignment)}`);
-  if (values.gradescope === undefined) return;
-  await writeOutputFile(values.gradescope, await autograderZip(assignment));
+  const warning = URL.canParse(values.url) ? loopbackWarning(new URL(values.url).hostname) : undefined;
+  if (warning !== undefined)
+    console.error(`Students cannot open this link. ${warning} Give the address of your hosted page with --url.`);
+
+  if (output === undefined) return;
+  await output.write(await autograderZip(assignment));
   console.error(
     `Wrote ${values.gradescope}. In Gradescope, set the autograder points to ${sumPoints(assignment.items)}.`,
   );

@@ -22,9 +22,9 @@ import { absentPathsText, modelFor } from '../conflicts/model/declarations';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { type ConflictExport, deletedLeavesText, deletesText, obstacleOf } from '../interop/data/database-export';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
-import { writeOutputFile } from './files';
 import { ModuleThread, parseTimeout, requireModuleFile } from './merge-module';
 import type { ModuleJob } from './module-jobs';
+import { type OutputFile, OutputFiles, RUN_FILES } from './output-files';
 import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
@@ -107,7 +107,10 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
   return listExitCode(verdicts, unfinished);
 }
 
-type Options = Omit<ReturnType<typeof parseOptions>, 'model'> & { readonly model: ModelSpec | undefined };
+type Options = Omit<ReturnType<typeof parseOptions>, 'model'> & {
+  readonly model: ModelSpec | undefined;
+  readonly output: OutputFile | undefined;
+};
 
 function parseOptions(args: readonly string[], usage: string) {
   const { values, positionals } = parseArgs({
@@ -190,7 +193,7 @@ async function checkConflict(value: unknown, values: Options): Promise<number> {
       : (values.all ? reportText(report, true) : text) + acceptance,
   );
   const { runFile, replayObstacle } = report.counterexample ?? {};
-  if (save !== undefined && runFile) await writeOutputFile(save, runFile);
+  if (runFile) await values.output?.write(runFile);
   if (save !== undefined && replayObstacle) console.error(`${save} was not saved: ${replayObstacle}.`);
   return EXIT_CODES[report.verdict];
 }
@@ -224,7 +227,8 @@ async function checkExport(exported: ConflictExport, options: Options): Promise<
 
 export const run: SubcommandMain = async (args, { usage }) => {
   const parsed = parseOptions(args, usage);
-  const options = { ...parsed, model: await readModelFile(parsed.model, parsed.encoding) };
+  const output = await new OutputFiles([parsed.path, parsed.model]).reserveIfGiven(parsed.save, RUN_FILES);
+  const options = { ...parsed, output, model: await readModelFile(parsed.model, parsed.encoding) };
   const { couchdb, module = '', path, encoding } = options;
   if (couchdb !== undefined) requireModuleFile(module);
 

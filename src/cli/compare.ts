@@ -2,7 +2,7 @@
 import { runComparison, varyScenario } from '../analysis/comparison/compare';
 import { type Comparison, hasOwnQuorums, parseComparison, seedsOf } from '../analysis/comparison/comparison';
 import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../analysis/comparison/metrics';
-import { type DesignSummary, reportOf, summarise } from '../analysis/comparison/report';
+import { type DesignSummary, reportOf, type Summary, summarise } from '../analysis/comparison/report';
 import { LabError } from '../base/lab-error';
 import { comparisonCsv } from '../interop/exporters/comparison-csv';
 import type { DetectedFile } from '../interop/files/detect-file';
@@ -11,7 +11,7 @@ import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { SETTING_NAMES } from '../protocol/settings';
 import { datacenterText, sidesText } from '../trace/story/statements/traffic-text';
-import { writeOutputFile } from './files';
+import { type OutputFiles, tablesLike } from './output-files';
 
 interface Options {
   readonly vary?: readonly string[];
@@ -25,7 +25,12 @@ type Input = Run | DetectedFile | undefined;
 const ALLOWED_OPTIONS = ['vary', 'seeds', 'seed', 'json', 'csv', 'encoding'];
 
 /** Sets the exit code to 1 if no design could run. */
-export async function printComparison(input: Input, seed: number | undefined, options: Options): Promise<void> {
+export async function printComparison(
+  input: Input,
+  seed: number | undefined,
+  options: Options,
+  files: OutputFiles,
+): Promise<void> {
   for (const [name, value] of Object.entries(options))
     if (!ALLOWED_OPTIONS.includes(name) && value !== false && String(value) !== '')
       throw new LabError('usage', `--${name} applies to a single run, so it cannot be used in a comparison.`);
@@ -42,14 +47,20 @@ export async function printComparison(input: Input, seed: number | undefined, op
 
   const results = await runComparison(comparison);
   const summary = summarise(comparison, results);
-  const seeds = seedsOf(comparison);
   if (results.every(({ error }) => error !== undefined)) process.exitCode = 1;
-  if (options.csv !== undefined) await writeOutputFile(options.csv, comparisonCsv(summary, seeds));
-  if (options.json) {
-    console.log(JSON.stringify(reportOf(comparison, results), undefined, 2));
-    return;
-  }
+  console.log(
+    options.json ? JSON.stringify(reportOf(comparison, results), undefined, 2) : comparisonText(comparison, summary),
+  );
+  if (options.csv === undefined) return;
 
+  // The header row names the figures that were measured, so the file cannot be reserved earlier.
+  const table = comparisonCsv(summary, seedsOf(comparison));
+  const output = await files.reserve(options.csv, tablesLike('a table of a comparison', table));
+  await output.write(table);
+}
+
+function comparisonText(comparison: Comparison, summary: Summary): string {
+  const seeds = seedsOf(comparison);
   const paragraphs = [
     comparison.title,
     ...summary.designs.map((design) => designText(design, summary.metrics)),
@@ -58,7 +69,7 @@ export async function printComparison(input: Input, seed: number | undefined, op
     summary.noise,
     summary.note,
   ];
-  console.log(paragraphs.filter(Boolean).join('\n\n'));
+  return paragraphs.filter(Boolean).join('\n\n');
 }
 
 function readInput(input: Input): Comparison {

@@ -6,6 +6,7 @@ import { LabError, thrownMessage } from '../base/lab-error';
 import { didYouMean } from '../base/text/did-you-mean';
 import { joinWithAnd } from '../base/text/format-list';
 import {
+  checkFileSize,
   type DataFile,
   describeLayout,
   type ImportOptions,
@@ -16,7 +17,7 @@ import { putEntries } from '../interop/data/put-entries';
 import { type DetectedFile, detectFile } from '../interop/files/detect-file';
 import { INPUT_FORMATS, type InputFormat } from '../interop/files/input-formats';
 import type { Lab } from '../lab/api/lab-api';
-import { readBytes } from './files';
+import { MAX_INPUT_MIB, readBytes } from './files';
 
 export interface DataOptions {
   readonly encoding?: string | undefined;
@@ -46,10 +47,19 @@ export async function readInputFile(
   const format = formats.find((name) => name === formatName?.toLowerCase());
   if (formatName !== undefined && format === undefined)
     throw new LabError('usage', `--format must be one of ${joinWithAnd(formats)}.`);
-  const isFolder = (await stat(path).catch(() => undefined))?.isDirectory() === true;
-  const content = isFolder ? await readFolder(path) : await readBytes(path);
-  return withPathInErrors(path, () =>
+  const found = await stat(path).catch(() => undefined);
+  // Only Ringside's own files may exceed the limit for data, so that is the limit to name.
+  if (found && found.size > MAX_INPUT_MIB * 1024 * 1024) await withPathInErrors(path, () => checkFileSize(found.size));
+
+  const content = found?.isDirectory() ? await readFolder(path) : await readBytes(path);
+  const file = await withPathInErrors(path, () =>
     detectFile(basename(path), content, { encoding, format, option: '--encoding', expectsScript }),
+  );
+  if (file.is !== 'conflict') return file;
+
+  throw new LabError(
+    'bad-data',
+    `${path} is a conflict. Check it with check-merge, or drop it on the page to debug it. To store its fields as keys, give it to --data and add --format json.`,
   );
 }
 
@@ -62,7 +72,10 @@ async function readFolder(path: string): Promise<[name: string, bytes: Uint8Arra
 export async function readDataFile(path: string, options: DataOptions): Promise<Data> {
   const file = await readInputFile(path, options, false);
   if (file.is === 'data') return parseDataFile(path, file.data, options);
-  throw new LabError('bad-data', `${path} is a ${file.is}, but --data needs a file of keys and values.`);
+  throw new LabError(
+    'bad-data',
+    `${path} is a ${file.is}, but --data needs a file of keys and values. If it is one, name its format with --format.`,
+  );
 }
 
 export const parseDataFile = (path: string, file: DataFile, options: DataOptions): Promise<Data> =>

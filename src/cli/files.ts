@@ -1,12 +1,11 @@
-// File input and output for the command line. Turns system errors into readable messages.
+// File input for the command line. Turns system errors into readable messages.
 import { createReadStream } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { concatBytes } from '../base/bytes';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { decodeText } from '../base/text/decode-text';
 import { type JsonText, parseJsonFile } from '../base/text/json-text';
 
-const MAX_INPUT_MIB = 128;
+export const MAX_INPUT_MIB = 128;
 
 /** Throws LabError `no-file` or `bad-encoding`. `checkBytes` may throw a better reason why they are not text. */
 export async function readText(
@@ -51,18 +50,7 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /** Describes a file system error. For ENOENT, `missing` says whether the file or its folder does not exist. */
-function fileErrorReason(thrown: unknown, missing: 'file' | 'folder'): string {
+export function fileErrorReason(thrown: unknown, missing: 'file' | 'folder'): string {
   const { code = '' } = thrown as NodeJS.ErrnoException;
   return code === 'ENOENT' ? `there is no such ${missing}` : (REASONS[code] ?? thrownMessage(thrown));
-}
-
-/** Throws LabError `not-written`. */
-export async function writeOutputFile(path: string, text: string | Uint8Array): Promise<void> {
-  try {
-    await writeFile(path, text);
-  } catch (thrown) {
-    throw new LabError('not-written', `${path} cannot be written: ${fileErrorReason(thrown, 'folder')}.`, {
-      cause: thrown,
-    });
-  }
 }

@@ -1,6 +1,6 @@
 // @module-tag long
 // Homework of earlier releases, in downloads and grade sheets as they come from Canvas, Moodle and Excel.
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
@@ -20,7 +20,11 @@ const cachingPool = () => (jobs: readonly GradingJob[]) => Promise.all(jobs.map(
 const folder = mkdtempSync(join(tmpdir(), 'ringside-homework-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const log = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-beforeEach(() => void log.mockClear());
+beforeEach(() => {
+  log.mockClear();
+  rmSync(folder, { recursive: true });
+  mkdirSync(folder);
+});
 
 const homework = (name: string) => fixturePath('released/00dde93/homework', name);
 const gradingCase = (name: string) => fixturePath('grading', name);
@@ -171,15 +175,15 @@ describe('downloads from Moodle 4.5', () => {
     expect(messages().match(cause)).toHaveLength(1);
   });
 
-  it('scales a gradebook export to --maximum, and warns without it', async () => {
+  it('scales a gradebook export to --maximum, and writes no sheet without it', async () => {
     const column = 'Assignment: Week 3 (Real)';
-    expect((await fill('plain-folders', textOf('gradebook-export'))).at(-1)?.[column]).toBe('7');
-    expect(messages()).toMatch(/Download grading worksheet.*Warning: .* out of 7.*--maximum/s);
+    await expect(fill('plain-folders', textOf('gradebook-export'))).rejects.toThrow(/no maximum.*--maximum/);
+    expect(existsSync(join(folder, 'sheet-graded.csv'))).toBe(false);
 
     const rows = await fill('plain-folders', textOf('gradebook-export-feedback'), '--maximum', '100');
     expect(rows.map((row) => row[column])).toEqual(['21.43', '78.57', '-', '100']);
     expect(rows[0]?.['Assignment: Week 3 (Feedback)']).toContain('0 of 4');
-    expect(messages()).not.toContain('Warning');
+    expect(messages()).toContain('Download grading worksheet');
     await expect(fill('plain-folders', '', '--maximum', '1,000')).rejects.toThrow('takes a positive number');
   });
 
@@ -263,15 +267,19 @@ describe('downloads from Moodle 4.5', () => {
       }
     });
 
-    it('notices that an item’s points have changed, and keeps a deduction on request', async () => {
+    it('notices that an item’s points have changed, and replaces a deduction only on request', async () => {
       const assignment = JSON.parse(readFileSync(file('assignment.json'), 'utf8'));
       assignment.items[0].points = 5;
       const path = join(folder, 'reweighted.json');
       writeFileSync(path, JSON.stringify(assignment));
 
-      expect(await regrade(worksheet(3), path)).toMatchObject([{ 'Full name': 'Student A', Grade: '100' }]);
-      expect(messages()).toMatch(/the grade 80.00 was replaced by 100.*--keep-grades/s);
+      expect(await regrade(worksheet(3), path)).toEqual([]);
+      expect(messages()).toMatch(/keeps 80.00, and the computed grade is 100.*--replace-grades/s);
       expect(await regrade(worksheet(3), path, '--keep-grades')).toEqual([]);
+
+      const replaced = await regrade(worksheet(3), path, '--replace-grades');
+      expect(replaced).toMatchObject([{ 'Full name': 'Student A', Grade: '100' }]);
+      expect(messages()).toContain('the grade 80.00 was replaced by 100');
     });
 
     it('begins a comment with the total, and names each wrong part and a failed design’s cause', async () => {
@@ -291,14 +299,15 @@ describe('downloads from Moodle 4.5', () => {
     const file = (name: string) => gradingCase(`remarks/${name}`);
     const path = join(folder, 'sheet.csv');
     writeFileSync(path, readFileSync(file('worksheet-again.csv')));
-    await grade(file('submissions-again.zip'), '--assignment', file('assignment.json'), '--sheet', path);
+    const options = ['--assignment', file('assignment.json'), '--sheet', path, '--replace-grades'];
+    await grade(file('submissions-again.zip'), ...options);
 
     const row = readTable('sheet-graded.csv').find((each) => each['Full name'] === 'Student B');
     expect(row?.Grade).toBe('58.33');
     expect(exported(row?.[COMMENT] ?? '')).toMatch(
       /^Good try\. Keep W<N & R<N; hand in again by Friday\. +7 of 12 points\.[^[]*\[Ringside ref\. [\w-]+\]$/,
     );
-    expect(messages()).toMatch(/Student B.*the grade 41.67 was replaced by 58.33.*--keep-grades/s);
+    expect(messages()).toMatch(/Student B.*the grade 41.67 was replaced by 58.33/s);
   });
 });
 

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { LabError } from '../base/lab-error';
 import { formatOf } from '../base/text/parse-file';
-import { type Assignment, sumPoints } from '../course/assignments/assignment';
+import type { Assignment } from '../course/assignments/assignment';
 import { parseAssignment } from '../course/assignments/assignment-file';
 import type { JobRunner } from '../course/grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
@@ -16,17 +16,19 @@ import {
   differenceText,
   fillSheet,
   findGradeColumn,
+  keptColumns,
   parseMaximum,
   statesMaximum,
 } from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
-import { parseSheet, sheetError } from '../interop/gradebook/sheet';
-import { readBytes, readText, writeOutputFile } from './files';
+import { editSheet, parseSheet, type Sheet, sheetError } from '../interop/gradebook/sheet';
+import { readBytes, readText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { DEFAULT_DEADLINE_SECONDS, gradeForGradescope } from './gradescope';
+import { filesMatching, type OutputFile, OutputFiles, tablesLike } from './output-files';
 import type { SubcommandMain } from './subcommand';
 import { stripControlCharacters } from './terminal';
 
@@ -46,6 +48,8 @@ const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
 const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'answers', 'gradescope'] as const;
 const NEEDS_ASSIGNMENT = 'It is a submission for an assignment. Grade it with --assignment and the teacher’s file.';
 
+const ANSWER_FILES = filesMatching('a report of answers', /^Assignment: .*\n\n(Student:|Written reasons) /);
+
 const SEPARATORS = new Map(Object.entries({ comma: ',', semicolon: ';', tab: '\t' }));
 
 function parseGradeArguments(args: readonly string[]) {
@@ -62,6 +66,7 @@ function parseGradeArguments(args: readonly string[]) {
       column: { type: 'string' },
       maximum: { type: 'string' },
       'keep-grades': { type: 'boolean' },
+      'replace-grades': { type: 'boolean' },
       files: { type: 'string' },
       answers: { type: 'string' },
       gradescope: { type: 'string' },
@@ -91,9 +96,11 @@ export async function runGrade(args: readonly string[], usage: string, createPoo
       throw new LabError('usage', `--${option} takes a whole number from 1 to 999999.`);
   if (values.maximum !== undefined && parseMaximum(values.maximum) === undefined)
     throw new LabError('usage', '--maximum takes a positive number, such as 100.');
-  for (const option of ['maximum', 'keep-grades'] as const)
+  for (const option of ['maximum', 'keep-grades', 'replace-grades'] as const)
     if (values[option] !== undefined && values.sheet === undefined)
       throw new LabError('usage', `--${option} requires --sheet. ${usage}`);
+  if (values['keep-grades'] && values['replace-grades'])
+    throw new LabError('usage', 'Give either --keep-grades or --replace-grades.');
 
   const pool = createPool(Number(values.jobs), Number(values.timeout));
   if (values.assignment === undefined) {
@@ -109,13 +116,16 @@ export async function runGrade(args: readonly string[], usage: string, createPoo
 
 const printError = (line: string): void => console.error(stripControlCharacters(line));
 
-async function writeTable(table: string, path: string | undefined): Promise<void> {
-  if (path === undefined) process.stdout.write(process.stdout.isTTY ? stripControlCharacters(table) : table);
-  else await writeOutputFile(path, `\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
+async function writeTable(table: string, output: OutputFile | undefined): Promise<void> {
+  if (output === undefined) process.stdout.write(process.stdout.isTTY ? stripControlCharacters(table) : table);
+  else await output.write(`\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
 }
 
 /** Grades exercise result files that belong to no assignment, one table row per file. */
 async function gradeResults({ positionals, values }: Arguments, pool: JobRunner): Promise<void> {
+  const kind = tablesLike('a table of results', Object.values(COLUMNS).join());
+  const output = await new OutputFiles(positionals).reserveIfGiven(values.save, kind);
+
   const files: Submission[] = [];
   for (const { path, text, participant } of await readUploads(positionals, values)) {
     if (typeof text === 'string')
@@ -132,7 +142,7 @@ async function gradeResults({ positionals, values }: Arguments, pool: JobRunner)
     delimiter: values.separator,
     escape_formulas: true, // user text must never run as a spreadsheet formula
   });
-  await writeTable(table, values.save);
+  await writeTable(table, output);
   if (verdicts.some(({ exercise }) => exercise !== '')) return;
   printError(`No file could be graded. ${verdicts[0]?.file}: ${verdicts[0]?.reason}`);
   process.exitCode = 1;
@@ -143,43 +153,76 @@ async function gradeAssignment(
   { positionals, values }: Arguments,
   pool: JobRunner,
 ): Promise<void> {
-  // Read the sheet first, so that a mistake in it is reported before the slow replays.
-  const sheet = values.sheet === undefined ? undefined : parseSheet(await readBytes(values.sheet), values.encoding);
-  const column = sheet && findGradeColumn(sheet, assignment.title, values.column);
+  // Check the sheet and the outputs first, so that a mistake is reported before the slow replays.
+  const files = new OutputFiles([...positionals, values.assignment, values.sheet]);
+  const target = values.sheet === undefined ? undefined : await openSheet(values.sheet, assignment, values, files);
+  const empty = { assignment, students: [], files: [] };
+  const gradesFile = await files.reserveIfGiven(values.save, tablesLike('a table of grades', gradesCsv(empty)));
+  const filesFile = await files.reserveIfGiven(values.files, tablesLike('a table of files', filesCsv(empty)));
+  const answersFile = await files.reserveIfGiven(values.answers, ANSWER_FILES);
+
   const roster = buildRoster(assignment, await readUploads(positionals, values));
   const graded = await gradeClass(assignment, roster, pool, values['all-seeds']);
-  const gradebook = gradebookToShow(graded, sheet);
-  await writeTable(gradesCsv(gradebook, values.separator, values['decimal-comma'] ? ',' : '.'), values.save);
-  if (values.files !== undefined) await writeTable(filesCsv(gradebook, values.separator), values.files);
-  if (values.answers !== undefined) await writeOutputFile(values.answers, answersText(gradebook));
-  printGradingSummary(gradebook);
-  if (sheet === undefined || column === undefined) return;
+  const gradebook = gradebookToShow(graded, target?.sheet);
 
+  await writeTable(gradesCsv(gradebook, values.separator, values['decimal-comma'] ? ',' : '.'), gradesFile);
+  if (filesFile !== undefined) await writeTable(filesCsv(gradebook, values.separator), filesFile);
+  await answersFile?.write(answersText(gradebook));
+  printGradingSummary(gradebook);
+  if (target !== undefined) await writeSheet(target, graded, values);
+}
+
+/** A grade sheet, its column for this assignment, and the file for the filled-in copy. */
+interface SheetTarget {
+  readonly sheet: Sheet;
+  readonly column: number;
+  readonly path: string;
+  readonly output: OutputFile;
+}
+
+async function openSheet(
+  source: string,
+  { title }: Assignment,
+  values: Arguments['values'],
+  files: OutputFiles,
+): Promise<SheetTarget> {
+  const sheet = parseSheet(await readBytes(source), values.encoding);
+  const column = findGradeColumn(sheet, title, values.column);
+
+  const path = `${source.replace(/\.csv$/i, '')}-graded.csv`;
+  const unfilled = editSheet(sheet, { columns: keptColumns(sheet, column) });
+  return { sheet, column, path, output: await files.reserve(path, tablesLike('a grade sheet', unfilled)) };
+}
+
+async function writeSheet(
+  { sheet, column, path, output }: SheetTarget,
+  graded: Gradebook,
+  values: Arguments['values'],
+): Promise<void> {
   const maximum = parseMaximum(values.maximum ?? '');
-  const keepsGrade = values['keep-grades'] ? () => true : undefined;
+  const keepsGrade = values['replace-grades'] ? undefined : () => true;
   const { text, filled, unchanged, differences, notes } = fillSheet(sheet, column, graded, { maximum, keepsGrade });
+
+  const isStated = statesMaximum(sheet, column);
+  if (filled + unchanged > 0 && !isStated && maximum === undefined)
+    throw sheetError(
+      'it states no maximum grade. Give the one on your course site with --maximum (Moodle’s default is 100)',
+    );
+
   for (const note of [...notes, ...differences.map(differenceText)]) printError(note);
-  if (differences.some(({ isKept }) => !isKept))
-    printError('To keep these earlier grades, run this again with --keep-grades.');
   if (differences.some(({ isKept }) => isKept))
     printError(
       'To replace a grade that was kept, choose it on the grading page, or enter the computed grade on your course site. The next grading then updates its feedback.',
     );
+  if (keepsGrade !== undefined && differences.some(({ cause }) => cause !== 'adjusted'))
+    printError('--replace-grades replaces every grade that the sheet’s comment does not show to be yours.');
   if (filled + unchanged === 0) throw sheetError('no row gets a grade, for the reasons above');
 
   // The file is written even without a change, so that an earlier run's cannot be uploaded by mistake.
-  const path = `${values.sheet?.replace(/\.csv$/i, '')}-graded.csv`;
-  await writeOutputFile(path, text);
+  await output.write(text);
   if (filled === 0) printError('Nothing to change, so you need not upload the sheet.');
   else printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
-
-  const total = sumPoints(assignment.items);
-  const isStated = statesMaximum(sheet, column);
   if (isStated && maximum !== undefined) printError('--maximum was not used, because the sheet states its own.');
-  if (!isStated && maximum === undefined)
-    printError(
-      `Warning: the sheet states no maximum, so the grades are out of ${total}. If your course site has another (Moodle’s default is 100), run this again with --maximum before you import the sheet.`,
-    );
 }
 
 function printGradingSummary(gradebook: Gradebook): void {

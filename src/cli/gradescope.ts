@@ -7,20 +7,28 @@ import { parseFile } from '../base/text/parse-file';
 import { type Assignment, sumPoints } from '../course/assignments/assignment';
 import { normalizeStudentId } from '../course/assignments/student-id';
 import type { GradingJob, Outcome } from '../course/grading/grading-job';
-import { type Gradebook, gradeClass, isWithheld, type StudentGrade } from '../interop/gradebook/gradebook';
+import { bestGrade, type Gradebook, gradeClass, isWithheld, type StudentGrade } from '../interop/gradebook/gradebook';
 import { sharesNoNameWord } from '../interop/gradebook/participant';
 import { buildRoster } from '../interop/gradebook/roster';
-import { readText, writeOutputFile } from './files';
+import { readText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
+import { filesMatching, OutputFiles } from './output-files';
 
 const optionalText = z.union([z.string(), z.number().transform(String)]).nullish();
 const metadataSchema = z.object({
+  assignment: z.object({ group_submission: z.boolean().nullish() }).nullish(),
   users: z.array(z.object({ name: optionalText, email: optionalText, sid: optionalText })).default([]),
 });
+type Metadata = z.output<typeof metadataSchema>;
+
+const RESULT_FILES = filesMatching('a result for Gradescope', /^\s*\{.*"(score|tests|output_format)"\s*:/s);
 
 /** Requests plain text, because Gradescope treats the top-level output as HTML by default. */
 const PLAIN_TEXT = { output_format: 'text', test_output_format: 'text', test_name_format: 'text' };
+
+/** Gradescope then shows what the autograder prints only to the course's staff. */
+const HIDDEN_LOG = { stdout_visibility: 'hidden' };
 
 /** Stays below 600 s, after which Gradescope by default stops an autograder and scores everything 0. */
 export const DEFAULT_DEADLINE_SECONDS = 540;
@@ -39,20 +47,40 @@ interface Limits {
 
 export async function gradeForGradescope(assignment: Assignment, folder: string, limits: Limits): Promise<void> {
   const path = join(folder, 'results', 'results.json');
+  await mkdir(join(folder, 'results'), { recursive: true });
+  const files = new OutputFiles([]);
+  await files.reserve(path, RESULT_FILES);
+  const draft = await files.reserve(`${path}.tmp`, RESULT_FILES);
   const saveResults = async (results: object): Promise<void> => {
-    await mkdir(join(folder, 'results'), { recursive: true });
-    await writeOutputFile(`${path}.tmp`, JSON.stringify({ ...PLAIN_TEXT, ...results }, undefined, 2));
+    await draft.write(JSON.stringify({ ...PLAIN_TEXT, ...HIDDEN_LOG, ...results }, undefined, 2));
     await rename(`${path}.tmp`, path); // a killed grader must not leave half a file
   };
+
+  const metadata = await readMetadata(folder);
   try {
-    for await (const gradebook of gradeItemByItem(assignment, folder, limits))
-      await saveResults(await gradescopeResults(gradebook, folder));
+    let flags: readonly string[] = [];
+    for await (const gradebook of gradeItemByItem(assignment, folder, limits)) {
+      const results = gradescopeResults(gradebook, metadata);
+      flags = results.extra_data.flags;
+      await saveResults(results);
+    }
+    for (const flag of flags) console.log(`Flag: ${flag}`);
   } catch (thrown) {
     // Score 0 for an invalid upload. Rethrow any other error, so that Gradescope reports a failed autograder.
     if (!(thrown instanceof LabError && ['bad-result', 'bad-archive'].includes(thrown.code))) throw thrown;
     await saveResults({ score: 0, output: thrown.message });
   }
 }
+
+async function readMetadata(folder: string): Promise<Metadata> {
+  // The file is absent when the autograder runs outside Gradescope.
+  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}');
+  return parseFile(text, metadataSchema, 'no-json', 'submission metadata');
+}
+
+/** An item that was not replayed scores 0 here, so it must not make its file the best of several. */
+const ungradedAsFailed = (outcome: Outcome): Outcome =>
+  outcome.status === 'ungraded' ? { ...outcome, status: 'failed' } : outcome;
 
 /** Yields the grades so far: before the first replay and after each one. */
 async function* gradeItemByItem(assignment: Assignment, folder: string, limits: Limits): AsyncGenerator<Gradebook> {
@@ -64,7 +92,7 @@ async function* gradeItemByItem(assignment: Assignment, folder: string, limits: 
     let next: GradingJob | undefined;
     const cachedOutcomes = async (jobs: readonly GradingJob[]) => {
       next = jobs.find(({ text }) => !outcomes.has(text));
-      return jobs.map(({ text }) => outcomes.get(text) ?? OUT_OF_TIME);
+      return jobs.map(({ text }) => ungradedAsFailed(outcomes.get(text) ?? OUT_OF_TIME));
     };
     yield await gradeClass(assignment, roster, cachedOutcomes, true);
     const leftSeconds = (endsAtMs - Date.now()) / 1000;
@@ -74,17 +102,22 @@ async function* gradeItemByItem(assignment: Assignment, folder: string, limits: 
   }
 }
 
-async function gradescopeResults(
-  { students: [student, second], ...roster }: Gradebook,
-  folder: string,
-): Promise<object> {
-  if (student === undefined || second !== undefined)
+/** A group gets one grade, that of its best file. The student sees `output` and `tests`, so neither has a flag. */
+function gradescopeResults({ students, ...roster }: Gradebook, metadata: Metadata) {
+  const isGroup = metadata.users.length > 1 || metadata.assignment?.group_submission === true;
+  if (students.length > 1 && !isGroup)
     throw new LabError('bad-result', 'The upload has submissions with different names and ids. Upload only your own.');
-  const flags = [...(await uploaderMismatchFlags(student, folder)), ...student.flags];
+
+  const student = bestGrade(students);
+  const flags = students.flatMap((member) => {
+    const own = [...uploaderMismatchFlags(member, metadata), ...member.flags];
+    return students.length === 1 ? own : own.map((flag) => `${member.name} (${member.id}): ${flag}`);
+  });
+  const counted = students.length === 1 ? [] : ['It is the best of the group’s submissions, and counts for all.'];
   const files = roster.files.map(({ path, status, note }) => `${status}: ${path} ${note}`.trim());
   return {
     score: sumPoints(student.items),
-    output: [`Submission of ${student.name} (${student.id}).`, ...flags, ...files].join('\n'),
+    output: [`Submission of ${student.name} (${student.id}).`, ...counted, ...files].join('\n'),
     extra_data: { id: student.id, flags },
     tests: student.items.map(({ title, points, maxPoints, status, reason, marked }, i) => ({
       number: String(i + 1),
@@ -102,10 +135,7 @@ async function gradescopeResults(
  * Flags a submission whose student id does not match the uploading account. The autograder sees only one submission, so
  * it cannot detect copying by comparing students.
  */
-async function uploaderMismatchFlags({ name, id }: StudentGrade, folder: string): Promise<readonly string[]> {
-  // The metadata file is absent when the autograder runs outside Gradescope.
-  const text = await readText(join(folder, 'submission_metadata.json')).catch(() => '{}');
-  const { users } = parseFile(text, metadataSchema, 'no-json', 'submission metadata');
+function uploaderMismatchFlags({ name, id }: StudentGrade, { users }: Metadata): readonly string[] {
   if (users.length === 0) return [];
   const ids = users
     .flatMap(({ sid, email }) => [sid, email, email?.split('@')[0]])
@@ -113,5 +143,7 @@ async function uploaderMismatchFlags({ name, id }: StudentGrade, folder: string)
   if (ids.includes(normalizeStudentId(id))) return [];
   if (users.every((user) => sharesNoNameWord(name, user.name ?? '')))
     return ['The name and id in the file do not match the Gradescope account.'];
-  return users.some(({ sid }) => sid) ? ['The id in the file does not match the Gradescope account.'] : [];
+  return users.some(({ sid }) => sid)
+    ? ['The id in the file does not match the Gradescope account.']
+    : ['The id in the file does not match the Gradescope account, which has an email address but no student id.'];
 }

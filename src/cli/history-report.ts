@@ -26,8 +26,8 @@ const MAX_PRINTED_EVENTS = 200;
 const LONG_TEXT = /^(.{300}).+/su;
 
 /**
- * Sets exit code 1 if the history is invalid, and 3 if `check` is set and there is no verdict. Throws LabError
- * `bad-data` or `usage`.
+ * Sets exit code 1 if the history is invalid, and 3 if it gets no verdict. A ShiViz log has nothing to check, so it
+ * gives 3 only with `check`. Throws LabError `bad-data` or `usage`.
  */
 export async function printHistoryReport(
   path: string,
@@ -56,7 +56,7 @@ export async function printHistoryReport(
   for (const line of [`Format: ${file.format}.`, ...notes]) print(line);
 
   if (valid === false) process.exitCode = 1;
-  if (valid === undefined && needsVerdict) process.exitCode = 3;
+  if (valid === undefined && (check !== undefined || needsVerdict)) process.exitCode = 3;
   const result =
     checked && valid === false
       ? await minimise(checked.counterexamples, Number(budget ?? DEFAULT_BUDGET_SECONDS))

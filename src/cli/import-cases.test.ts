@@ -94,7 +94,7 @@ it('a cas that is written as [key expected new] is checked', async () => {
 });
 
 it.each([
-  ['no-f.edn', 0],
+  ['no-f.edn', 3],
   ['no-f.edn --check', 3],
   ['initial-value.edn --check', 1],
   ['initial-value.edn --initial 0 --check', 0],

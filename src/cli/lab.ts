@@ -7,29 +7,20 @@ import { parseArgs } from 'node:util';
 import { linkedComparisonText } from '../analysis/comparison/experiments';
 import { LabError } from '../base/lab-error';
 import { RENAMED_LESSONS } from '../course/content/lessons/former-names';
-import { lessonFromRun } from '../course/lessons/lesson-from-run';
-import { exportAllDisks } from '../interop/data/key-export';
-import { keysAsCsv, keysAsJson } from '../interop/data/ringside-format';
-import { storedKeysOnDisks } from '../interop/data/stored-keys';
-import { EXPORTERS, type ExportFormat, exportTrace } from '../interop/exporters/exporters';
+import { EXPORT_FORMATS, EXPORTERS, type ExportFormat } from '../interop/exporters/exporters';
 import type { DetectedFile } from '../interop/files/detect-file';
-import type { Lab, ObservableLab, OperationResult } from '../lab/api/lab-api';
+import type { Lab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
-import { create, replayWithHistory } from '../lab/node-lab';
+import { create, replay } from '../lab/node-lab';
 import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
-import {
-  captureRun,
-  matchesTraceHash,
-  mismatchText,
-  parseRun,
-  type Run as SavedRun,
-  serialiseRun,
-} from '../lab/runs/run-file';
+import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, stepText } from '../lab/scripts/script';
 import { workOfScript } from '../lab/scripts/script-work';
+import type { LabEvent } from '../trace/events/event';
 import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
+import { RECORD_EVENTS } from '../trace/projections/records';
 import type { Beat } from '../trace/story/beat';
 import { beatsOf } from '../trace/story/story';
 import { momentText, timeSpanText } from '../trace/text/units';
@@ -42,14 +33,14 @@ import {
   readDataFile,
   readInputFile,
 } from './data-import';
-import { writeOutputFile } from './files';
+import { EventRecorder } from './event-recorder';
 import { printHistoryReport } from './history-report';
+import { reserveLabOutputs, writeLabOutputs } from './lab-outputs';
+import { OutputFiles } from './output-files';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
 import { printWarning } from './terminal';
 import { explain } from './why';
-
-const EXPORT_FORMATS = Object.keys(EXPORTERS) as readonly ExportFormat[];
 
 /** The export options, such as `--csv FILE` and `--perfetto FILE`. */
 const EXPORTS = Object.fromEntries(EXPORT_FORMATS.map((kind) => [kind, { type: 'string' }])) as Record<
@@ -109,40 +100,28 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const isComparison = file?.is === 'comparison' || (values.vary ?? values.seeds) !== undefined;
   if (values.why !== undefined && (isComparison || file?.is === 'history'))
     throw new LabError('usage', '--why explains one run. It cannot be used with a comparison or a history.');
+  const files = new OutputFiles([path && resolveRenamedPath(path), ...values.data]);
   if (isComparison) {
-    await printComparison(linked ?? file, givenSeed, values);
+    await printComparison(linked ?? file, givenSeed, values, files);
     return;
   }
   if (path !== undefined && file?.is === 'history') {
     await printHistoryReport(path, file, values);
     return;
   }
-  const { lab, saved, data, lines, hasFailed } = await playInput({ path, linked, file }, givenSeed, values);
+  const outputs = await reserveLabOutputs(files, values);
+  const recorder = new EventRecorder(eventsNeededBy(values));
+  const { lab, saved, data, lines, hasFailed } = await playInput(
+    { path, linked, file },
+    { givenSeed, recorder },
+    values,
+  );
   const { seed } = lab;
   const traceHash = await lab.traceHash();
-  if (values.save !== undefined) await writeOutputFile(values.save, serialiseRun(await captureRun(lab)));
-  if (values.lesson !== undefined)
-    await writeOutputFile(
-      values.lesson,
-      `${JSON.stringify(lessonFromRun(await captureRun(lab), lab.view('requests').recent), undefined, 2)}\n`,
-    );
-  for (const kind of EXPORT_FORMATS) {
-    const file = values[kind];
-    if (file !== undefined) await writeOutputFile(file, await exportTrace(kind, lab.events(), Date.now()));
-  }
-  for (const form of ['csv', 'json'] as const) {
-    const file = values[`keys-${form}`];
-    const write = form === 'csv' ? keysAsCsv : keysAsJson;
-    if (file !== undefined)
-      await writeOutputFile(file, write(storedKeysOnDisks(await exportAllDisks(lab), lab.config)));
-  }
+  await writeLabOutputs(lab, recorder, outputs);
   const now = lab.now();
   const loads = collectLoadResults(lab);
-  const story = values.story ? storyOf(lab) : undefined;
-  if (values.story && lab.trace.firstIndex > 0)
-    console.error(
-      `The story begins at ${momentText(lab.trace.beginsAt)}, because the run has too many events to keep them all.`,
-    );
+  const story = values.story ? storyOf(recorder.events()) : undefined;
   if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
   const checkedUntil = lab.now();
@@ -188,6 +167,13 @@ export const run: SubcommandMain = async (args, { usage }) => {
   for (const [i, { text }] of why?.entries() ?? []) console.log(`${report || story || i > 0 ? '\n' : ''}${text}`);
 };
 
+/** Selects the events from which the requested exports and story are made. */
+function eventsNeededBy(values: ReturnType<typeof parseArguments>['values']): (event: LabEvent) => boolean {
+  const reads = EXPORT_FORMATS.flatMap((format) => (values[format] === undefined ? [] : EXPORTERS[format].reads));
+  if (values.story || reads.some((part) => part !== 'requests')) return () => true;
+  return ({ kind }) => reads.length > 0 && RECORD_EVENTS.has(kind);
+}
+
 const storyLines = ({ at, text, detail }: Pick<Beat, 'at' | 'text' | 'detail'>): readonly string[] =>
   [text, detail ?? []].flat().map((line) => `${momentText(at).padStart(10)}  ${line}`);
 
@@ -201,8 +187,8 @@ async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'
 }
 
 /** Returns the run's beats, with the flushes and compactions of one node and without routine gossip. */
-const storyOf = ({ trace }: Pick<ObservableLab, 'trace'>) =>
-  beatsOf(trace.events({ from: 0 }), { view: 'storage', start: trace.earliestView() })
+const storyOf = (events: readonly LabEvent[]) =>
+  beatsOf(events, { view: 'storage' })
     .filter(({ kind }) => kind !== 'log-appended')
     .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 
@@ -254,20 +240,26 @@ interface Input {
   readonly file: DetectedFile | undefined;
 }
 
+interface PlayOptions {
+  readonly givenSeed: number | undefined;
+  readonly recorder: EventRecorder;
+}
+
 async function playInput(
   { path, linked, file }: Input,
-  givenSeed: number | undefined,
+  options: PlayOptions,
   given: InputOptions,
 ): Promise<PlayResult> {
   const data = await Promise.all(given.data.map((file) => readDataFile(file, given)));
-  if (path === undefined) return playScript(parseScript(EMPTY), givenSeed, data);
+  if (path === undefined) return playScript(parseScript(EMPTY), options, data);
   if (file?.is === 'data')
-    return playScript(parseScript(EMPTY), givenSeed, [await parseDataFile(path, file.data, given), ...data]);
-  if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), givenSeed, data);
+    return playScript(parseScript(EMPTY), options, [await parseDataFile(path, file.data, given), ...data]);
+  if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), options, data);
   if (data.length > 0)
     throw new LabError('usage', 'Data can be loaded only before a script: a run or lesson includes its own data.');
-  if (linked !== undefined) return playRun(linked, givenSeed);
-  return file?.is === 'lesson' ? playLesson(file.text, givenSeed) : playRun(parseRun(file?.text ?? ''), givenSeed);
+  if (linked !== undefined) return playRun(linked, options);
+  if (file?.is === 'lesson') return playLesson(file.text, options.givenSeed, options.recorder);
+  return playRun(parseRun(file?.text ?? ''), options);
 }
 
 const EMPTY = '{"steps":[]}';
@@ -284,11 +276,12 @@ function parseScriptFile(path: string, text: string): ReturnType<typeof parseScr
 
 async function playScript(
   { script, where }: ReturnType<typeof parseScript>,
-  givenSeed: number | undefined,
+  { givenSeed, recorder }: PlayOptions,
   data: readonly Data[],
 ): Promise<PlayResult> {
   printWarning(longWorkWarning('script', workOfScript(script)));
   const lab = await create(script.config, { seed: givenSeed ?? script.seed ?? 1 });
+  recorder.follow(lab.trace);
   const imported = await importDataIntoLab(lab, data);
   const steps = await runScript(lab, script, where);
   const lines = steps.map(
@@ -299,10 +292,10 @@ async function playScript(
 }
 
 /** Replays a saved run. The result omits `saved` if the seed is overridden, because the trace hash will differ. */
-async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<PlayResult> {
+async function playRun(run: SavedRun, { givenSeed, recorder }: PlayOptions): Promise<PlayResult> {
   printWarning(longWorkWarning('run', workOfRun(run)));
   const seed = givenSeed ?? run.seed;
-  const lab = await replayWithHistory({ ...run, seed });
+  const lab = await replay({ ...run, seed }, { withHistory: true, onOpen: ({ trace }) => recorder.follow(trace) });
   return { lab, saved: seed === run.seed ? run : undefined, data: { steps: [] }, lines: [] };
 }
 

@@ -12,6 +12,7 @@ import type { ObservableLab } from '../lab/api/lab-api';
 import { replay } from '../lab/node-lab';
 import { longWorkWarning } from '../lab/runs/replay-work';
 import type { Run } from '../lab/runs/run-file';
+import type { EventRecorder } from './event-recorder';
 import { printWarning } from './terminal';
 
 /** The lab after running a script, saved run or lesson, with the output to print. */
@@ -28,7 +29,11 @@ export interface PlayResult {
 /**
  * Sets `hasFailed` if the trace contradicts a lesson claim. Throws a LabError if the lesson is invalid or cannot run.
  */
-export async function playLesson(text: string, givenSeed: number | undefined): Promise<PlayResult> {
+export async function playLesson(
+  text: string,
+  givenSeed: number | undefined,
+  recorder: EventRecorder,
+): Promise<PlayResult> {
   const { lesson, where } = parseLesson(text);
   printWarning(longWorkWarning('lesson', workOfLesson(lesson)));
   const { run, steps, try: last } = await narrateLesson({ ...lesson, seed: givenSeed ?? lesson.seed }, where);
@@ -36,7 +41,7 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
   const warnings = unknownPartWarnings(steps);
 
   return {
-    lab: await replay(run),
+    lab: await replay(run, { onOpen: ({ trace }) => recorder.follow(trace) }),
     data: {
       title,
       about,

@@ -30,7 +30,8 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     load: () => import('./installed-page'),
   },
   lab: {
-    summary: 'runs a script on an in-process cluster, plays a lesson, loads data, or checks a history',
+    summary:
+      'runs a script on an in-process cluster, plays a lesson, loads data, or checks a history (exit code 1: invalid, 3: no verdict)',
     synopsis:
       '<script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--save-csv FILE …]',
     options: {
@@ -40,7 +41,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--json': 'prints the results as JSON',
       '--story': 'prints what happened, one sentence for each step',
       '--why REQUEST': 'explains a request such as r2, or a key, and finds what would have changed it',
-      '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
+      '--check': 'fails if the run violates a guarantee of its settings',
       '--data FILE': 'loads keys and values first: CSV, JSON, JSON Lines, a database export, a LevelDB directory',
       '--format NAME': 'overrides detection: csv, json, jsonl, couchdb, riak, dynamodb, jepsen or shiviz',
       '--key-column NAME': 'the column that contains the keys',
@@ -76,8 +77,9 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--assignment FILE': "the teacher's assignment file; the table then has points and feedback per student",
       '--sheet FILE': 'Moodle’s grading worksheet or Canvas’s gradebook export; filled in as NAME-graded.csv',
       '--column NAME': "the sheet's grade column, if it is not detected",
-      '--maximum POINTS': 'the maximum grade on the course site, for a sheet that states none',
-      '--keep-grades': 'keeps every grade in the sheet that you may have given or changed, or that has your remark',
+      '--maximum POINTS': 'the maximum grade on the course site, required for a sheet that states none',
+      '--keep-grades': 'the default: keeps every grade in the sheet that you may have given, changed or remarked on',
+      '--replace-grades': 'replaces those too, except a grade that the sheet’s comment shows to be yours',
       '--answers FILE': 'saves each student’s problems, answers and tries as text, and lists the written reasons',
       '--files FILE': 'saves a CSV that says what happened to each file',
       '--all-seeds': 'replays all 40 seeds of each solution in an assignment instead of a sample',

@@ -1,6 +1,7 @@
 // The `swarm` subcommand: generates a random cluster, workload and faults from each seed, then runs all checks. A
 // failure prints the command that reproduces it and sets exit code 1.
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { LabError } from '../base/lab-error';
 import { PROBES, type ProbeName } from '../base/probe';
@@ -16,7 +17,7 @@ import {
   type SeedOptions,
   type SeedReport,
 } from '../swarm/run-seed';
-import { writeOutputFile } from './files';
+import { filesMatching, OutputFiles } from './output-files';
 import type { Invocation, SubcommandMain } from './subcommand';
 import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
@@ -101,6 +102,11 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
   const [first] = checkPlan(plan).findings;
   if (first === undefined)
     throw new LabError('no-failure', `Seed ${plan.seed} does not fail: there is nothing to minimise.`);
+
+  const usualName = `swarm-${plan.seed}.json`;
+  const file = resolve(what) === resolve(usualName) ? `swarm-${plan.seed}-smaller.json` : usualName;
+  const output = await new OutputFiles([what]).reserve(file, filesMatching('a plan', /^\{.*,"steps":\[\n/));
+
   const end = Date.now() + given.minutes * 60_000;
   let lastPrintedAt = 0;
   const smallest = minimise(plan, {
@@ -113,9 +119,8 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
       return Date.now() < end;
     },
   });
-  const file = `swarm-${plan.seed}.json`;
   console.log(planText(smallest)); // print first, so that a failed write cannot lose hours of work
-  await writeOutputFile(file, planText(smallest));
+  await output.write(planText(smallest));
   console.log(`Minimised from ${plan.steps.length} steps to ${smallest.steps.length} and written to ${file}.`);
   printFindings(checkPlan(smallest).findings, 'still', `${given.called.as} --plan ${file}`);
 }

@@ -28,9 +28,17 @@ export async function create(config: unknown = {}, options: CreateOptions = {}):
   return openInProcessLab({ name, cluster: { settings: settingsFrom(config, executor), seed, executor } });
 }
 
+interface ReplayOptions {
+  /** Whether the views and `events({ from: 0 })` also have the history before the run's reloads. */
+  readonly withHistory?: boolean;
+  /** Called before the run's last session is replayed. */
+  readonly onOpen?: (lab: ObservableLab) => void;
+}
+
 /** Replays a run to its end and returns a lab that can continue from there. */
-export async function replay(run: Run, { withHistory = false } = {}): Promise<ObservableLab> {
+export async function replay(run: Run, { withHistory = false, onOpen }: ReplayOptions = {}): Promise<ObservableLab> {
   const lab = await openReplay(run, withHistory);
+  onOpen?.(lab);
   await lab.replayUntil(endOfRun(run));
   return lab;
 }

@@ -6,6 +6,7 @@ import { type EventOf, LAB, type LabEvent, type ResponseEvent } from '../events/
 import type { TracedRequest } from '../events/traced-requests';
 import type { RequestRecord } from '../views/views';
 import { applyToViews, initialState } from './cluster-fold';
+import { RECORD_EVENTS } from './records';
 
 /** Returns the operations that a node received or whose client gave up, in the order in which they were first sent. */
 export function collectOperations(events: readonly LabEvent[]): readonly TracedRequest[] {
@@ -14,7 +15,7 @@ export function collectOperations(events: readonly LabEvent[]): readonly TracedR
   const receipts = new Map<RequestId, EventOf<'RequestReceived'>>();
 
   for (const event of events) {
-    if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered') continue;
+    if (!RECORD_EVENTS.has(event.kind)) continue;
     applyToViews(state, event, ['cluster', 'records']);
     for (const { after } of state.records.changes) records.set(firstAttemptOf(after.request), after);
 

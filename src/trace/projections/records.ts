@@ -40,6 +40,21 @@ export interface RecordsState extends RecordsView, KnownVersions {
   readonly givenUp: Map<RequestId, LabTime>;
 }
 
+/** The kinds of event that decide when a request began, and how it ended. */
+export const RECORD_EVENTS: ReadonlySet<LabEvent['kind']> = new Set([
+  'RequestStalled',
+  'ClientFailedOver',
+  'RequestReceived',
+  'VersionMinted',
+  'RequestAnswered',
+  'ClientTimedOut',
+  'LoadStarted',
+  'LoadEnded',
+  'NodePaused',
+  'NodeKilled',
+  'LabOpened',
+]);
+
 export const recordsProjection: Projection<RecordsState> = {
   initial: () => ({
     open: new Map(),

@@ -1,6 +1,7 @@
 // Default names, file names and share links for runs.
 
 import { thrownMessage } from '../../../../base/lab-error';
+import { loopbackWarning } from '../../../../base/loopback-warning';
 import type { Run } from '../../../../lab/runs/run-file';
 import { encodeLessonLink, encodeRunLink } from '../../../../lab/runs/run-link';
 import { pageUrl } from '../../../browser/address';
@@ -45,12 +46,7 @@ export function buildShareLink(part: () => string): RunLink {
 }
 
 /** Returns a warning if the page is served from a loopback address, which others cannot open. */
-export function localhostWarning(): string | undefined {
-  const { hostname } = new URL(pageUrl());
-  return /^(localhost|.*\.localhost|127\.[\d.]+|\[::1\])$/.test(hostname)
-    ? `Only this computer can open the link, because the page is served at ${hostname}.`
-    : undefined;
-}
+export const localhostWarning = (): string | undefined => loopbackWarning(new URL(pageUrl()).hostname);
 
 function linkWarning(address: string): string | undefined {
   const warning = localhostWarning();
