@@ -153,7 +153,7 @@ function csvToDataFile(text: string): DataFile {
   return { format: `CSV with ${dialect}`, read: (options) => readTable(rows, options) };
 }
 
-const PICTURE = 'it is a picture: choose a file with data, a history or a run';
+const PICTURE = 'it is a picture, and not data, a history or a run';
 
 /** File signatures, each with the reason why such a file cannot be opened. */
 const UNSUPPORTED_FILES: readonly (readonly [signature: readonly number[], reason: string])[] = [

@@ -90,7 +90,9 @@ interface PartialExportOfferProps {
 
 function PartialExportOffer({ offer: { format, messages, from }, onSave, onClose }: PartialExportOfferProps) {
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => box.current?.scrollIntoView({ block: 'nearest' }), []);
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   const save = () => {
     onSave();
     onClose();
