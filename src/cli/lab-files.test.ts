@@ -1,6 +1,7 @@
 // What the `lab` command makes of files that resemble another type, and when it refuses an export.
 import { readFileSync, truncateSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
+import { fixturePath } from '../base/testing/fixtures';
 import { TRACE_LIMITS } from '../trace/log/trace-log';
 import { run as lab } from './lab';
 import { commandFolder } from './testing/command-folder';
@@ -15,11 +16,18 @@ it.each([
   ['table.csv', 'PK,name\na,Pen\nb,Ink\n', '2 keys put'],
   ['cut-off.csv', 'id,name,price\na,Pen,1\nb,Ink,2\nc,Cu', 'Row 4 has 2 of 3 cells'],
   ['cut-off-keys.csv', 'key,type,value\na,text,Pen\nb,text', 'row 3: it has 2 of 3 cells'],
-  ['page.json', '{"users":[{"id":"a","age":3}],"total":1}', 'beside the list are ignored: “total”'],
 ])('%s is imported as data', async (name, text, expected) => {
-  const { run } = commandFolder({ [name]: text, 'empty.json': script() });
-  const line = name === 'page.json' ? `./empty.json --data ./${name}` : `./${name}`;
-  expect((await run(lab, line)).stdout).toContain(expected);
+  expect((await commandFolder({ [name]: text }).run(lab, `./${name}`)).stdout).toContain(expected);
+});
+
+it.each([
+  ['{"users":[{"id":"a","age":3,"city":"Oslo"}],"total":1}', ['a'], 'beside the list are ignored: “total”'],
+  ['{"cart":[{"id":"a","price":3}],"owner":"Ann"}', ['cart', 'owner'], '2 keys put'],
+])('%s has the keys %j', async (text, keys, report) => {
+  const { run, read } = commandFolder({ 'data.json': text });
+
+  expect((await run(lab, '--data ./data.json --keys-csv ./keys.csv')).stdout).toContain(report);
+  expect(read('keys.csv').match(/(?<=\n)\w+/g)).toEqual(keys);
 });
 
 it('--data reads an object of objects on one line, and a conflict only with --format', async () => {
@@ -92,6 +100,13 @@ it('exports and the story have the whole run, although the trace has dropped its
 
   expect(await outputsOf('./load.json')).toEqual(whole);
   expect(await outputsOf('./run.json')).toEqual(whole);
+});
+
+it('the export of a saved run has the requests before its reloads', { tags: 'long' }, async () => {
+  const { run, read } = commandFolder({ 'run.json': readFileSync(fixturePath('sessions/overnight.json')) });
+  await run(lab, './run.json --save-csv ./requests.csv');
+
+  expect(read('requests.csv').match(/^r[\d.]+/gm)).toEqual(['r1', 'r2', 'r2.1', 'r3.1']);
 });
 
 it.each(['counts', 2])('nothing is written for a load with the trace %j', async (trace) => {

@@ -21,16 +21,26 @@ export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): Da
   return fixedLayoutFile('JSON', 'property names', { entries, notes });
 }
 
-/** Returns the value if it is an array. Also unwraps a single array of objects, as in {"users": […], "total": 2}. */
+/** The fields with which a web API describes one page of a list. */
+const PAGING_FIELD =
+  /^(total_?(count|items|pages|results|rows)?|count|(per_?)?page|page_?size|limit|offset|skip|next|previous|has_?more)$/i;
+
+/**
+ * Returns the value if it is an array. Also unwraps a page of objects, as in {"users": […], "total": 2}. An object with
+ * any other field is data itself.
+ */
 function findItemArray(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value;
   if (!isObject(value)) return undefined;
-  const inner = Object.values(value).filter((field) => typeof field === 'object' && field !== null);
+
+  const inner = Object.entries(value)
+    .filter(([name, field]) => !PAGING_FIELD.test(name) || (typeof field === 'object' && field !== null))
+    .map(([, field]) => field);
   const [list] = inner;
   return inner.length === 1 && Array.isArray(list) && list.length > 0 && list.every(isObject) ? list : undefined;
 }
 
-/** Names the fields beside the array that `findItemArray` has unwrapped. */
+/** Names the paging fields beside the array that `findItemArray` has unwrapped. */
 function envelopeNotes(root: unknown): readonly string[] {
   const fields = isObject(root) ? Object.entries(root) : [];
   const ignored = fields.flatMap(([name, value]) => (Array.isArray(value) ? [] : `“${name}”`));
