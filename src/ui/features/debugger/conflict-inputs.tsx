@@ -8,11 +8,11 @@ import { EXAMPLES } from '../../../conflicts/examples';
 import { sideName } from '../../../conflicts/model/intended';
 import { MAX_DATA_MIB } from '../../../interop/data/data-file';
 import { rejectBinaryResponse } from '../../../interop/data/multipart';
+import { getDroppedItems } from '../../browser/dropped-items';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { FileButton, Select } from '../../components/fields';
 import { versionColours } from '../../format/version-colours';
-import { getDroppedItems } from '../laboratory/file-import/dropped-items';
 import { CodeField } from './code-field';
 import {
   editForm,

@@ -6,7 +6,7 @@ import { decodeText } from '../../../base/text/decode-text';
 import { isOwnFile } from '../../../conflicts/ignored-import';
 import type { ProjectFolder, ProjectImports } from '../../../conflicts/project-folder';
 import { withChunkRetry } from '../../browser/chunk-retry';
-import { listDirectory } from '../laboratory/file-import/dropped-items';
+import { listDirectory } from '../../browser/dropped-items';
 
 export const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 const MAX_FILE_BYTES = 16 * 2 ** 20;

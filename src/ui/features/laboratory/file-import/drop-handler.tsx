@@ -1,6 +1,6 @@
 // Opens files dropped on the page.
 import { useEffect, useState } from 'react';
-import { getDroppedItems } from './dropped-items';
+import { getDroppedItems } from '../../../browser/dropped-items';
 import { openDropped } from './open-dropped';
 
 export function DropHandler() {

@@ -1,6 +1,6 @@
 // Recursively reads the files of a dropped folder.
 import { checkFileSize } from '../../../../interop/data/data-file';
-import { type DroppedItems, listDirectory } from './dropped-items';
+import { type DroppedItems, listDirectory } from '../../../browser/dropped-items';
 
 type NamedFile = [path: string, bytes: Uint8Array];
 

@@ -10,6 +10,7 @@ import type { OpenOptions } from '../../../../interop/files/input-formats';
 import { parseRun } from '../../../../lab/runs/run-file';
 import { currentHash, navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
+import type { DroppedItems } from '../../../browser/dropped-items';
 import { toast } from '../../../browser/toast';
 import { startLesson } from '../../../session/commands';
 import { importProgress, storedProgress } from '../../../state/course-progress';
@@ -18,7 +19,6 @@ import { CLUSTER_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, isCompareRoute } fro
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { lessonHash } from '../sharing/run-names-and-links';
 import { openSharedRun } from '../sharing/shared-view-state';
-import type { DroppedItems } from './dropped-items';
 import { readDroppedFiles } from './folder-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
 

@@ -3,11 +3,11 @@
 import { gradebookToShow } from '../../../../interop/gradebook/anonymity';
 import { decimalMarkOf, WHICH_SHEET } from '../../../../interop/gradebook/fill-sheet';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
+import { getDroppedItems } from '../../../browser/dropped-items';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { Checkbox, FileButton } from '../../../components/fields';
-import { getDroppedItems } from '../../laboratory/file-import/dropped-items';
 import { PANEL_CLASS, PageFrame } from '../assignments/page-frame';
 import { ClassResults } from './class-results';
 import { GradeSheetPanel } from './grade-sheet-panel';

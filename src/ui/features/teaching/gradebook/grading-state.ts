@@ -9,9 +9,9 @@ import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/g
 import { participantFromPath } from '../../../../interop/gradebook/participant';
 import { checkSheetSize, parseSheet, type Sheet, type SheetStudent } from '../../../../interop/gradebook/sheet';
 import { withChunkRetry } from '../../../browser/chunk-retry';
+import type { DroppedItems } from '../../../browser/dropped-items';
 import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
-import type { DroppedItems } from '../../laboratory/file-import/dropped-items';
 import { readDroppedFiles } from '../../laboratory/file-import/folder-files';
 
 interface Inputs {
