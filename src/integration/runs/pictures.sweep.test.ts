@@ -101,6 +101,7 @@ function showCaption(
     story: {
       beats,
       steps: beats,
+      outline: beats,
       length: trace.length,
       source: page,
       subject: '',

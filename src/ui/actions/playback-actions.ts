@@ -1,11 +1,17 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
+
+import { labTime } from '../../base/ids';
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
+import type { Beat } from '../../trace/story/beat';
 import { toast, withErrorToast } from '../browser/toast';
+import { neighbour } from '../playback/caption';
+import { flightTimes } from '../playback/caption-time';
+import { narrated } from '../playback/narrated';
+import type { Subject } from '../playback/playback';
+import { useReplay } from '../playback/rerun-playback';
 import { playbackOf } from '../playback/store';
-import { useReplay } from '../state/rerun-playback';
 import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
-import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
@@ -27,18 +33,19 @@ export function playbackActions(lab: ObservableLab) {
   };
   /** Returns false if nothing is narrated, as in a comparison of runs. */
   const moveByBeat = async (direction: -1 | 1): Promise<boolean> => {
-    const { navigator } = useStoryStore.getState();
-    if (navigator === undefined) return false;
+    if (playback.state.story === undefined) return false;
     toast.dismiss(PAUSED_TOAST);
     const hasSummary = useReplay.getState() === 'summary'; // it follows the last caption, and ends a recording
     if (hasSummary && direction === 1) return true;
-    const beat = hasSummary ? navigator.latestBeats().at(-1) : navigator.neighbour(direction);
+    if (hasSummary) playback.dispatch({ kind: 'Tick' }); // the story can lag behind a clock that is not paced
+    const { beats, current } = narrated(playback.state);
+    const beat = hasSummary ? beats.at(-1) : neighbour(beats, current, direction);
     if (direction === 1 && currentViewPosition() === 'live') await showNextCaption(lab);
     else if (beat === undefined && direction === -1) toast('This is the start of the story.', { id: PAUSED_TOAST });
     else {
       pause();
       if (beat === undefined) goTo('live');
-      else navigator.goTo(beat);
+      else goToBeat(lab, beat);
     }
     return true;
   };
@@ -75,7 +82,7 @@ export function playbackActions(lab: ObservableLab) {
       if (shown === 'live' && lab.trace.length > index) {
         const events = lab.trace.events({ from: lab.trace.lastAt });
         const matched = stride === 'event' ? undefined : events.findLast(createStepEndPredicate(stride));
-        useStoryStore.setState({ steppedTo: matched ?? mainEventBefore(lab, lab.trace.length) });
+        playback.dispatch({ kind: 'Stepped', event: matched ?? mainEventBefore(lab, lab.trace.length) });
       }
     },
     /** Pauses the lab and steps back by the selected step size. */
@@ -92,6 +99,9 @@ export function playbackActions(lab: ObservableLab) {
       else goTo(positionAfter(lab, before));
     },
     setSpeed: (speed: Speed) => playback.dispatch({ kind: 'SetSpeed', speed }),
+    goToBeat: (beat: Beat) => goToBeat(lab, beat),
+    /** Lets the user's new choice take the place of the caption's, until the next caption. */
+    releaseSubject: (...fields: readonly (keyof Subject)[]) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
     backToNow: () => goTo('live'),
     /** Leaves a recording for the cluster at its end, and lets that run. */
     takeOver: () => {
@@ -103,6 +113,18 @@ export function playbackActions(lab: ObservableLab) {
     playFromStart: () => seekToStart(true),
   };
   return actions;
+}
+
+/** Moves the playhead to a still of the beat, with its messages on their way. */
+function goToBeat(lab: ObservableLab, beat: Beat): void {
+  const playback = playbackOf(lab);
+  const next = playback.state.story?.steps.find(({ at }) => at > beat.at)?.at ?? lab.now();
+  const flights = flightTimes(beat, lab.trace).filter((us) => us > 0);
+  const halfway = flights.length === 0 ? 0 : Math.floor(Math.min(...flights, next - beat.at) / 2);
+
+  const position = { at: labTime(beat.at + halfway), index: beat.index };
+  playback.dispatch({ kind: 'Pin', position, beat });
+  useUiStore.getState().goTo(position);
 }
 
 /** Shows the live lab's next beat, and steps the lab first if that has not happened yet. */

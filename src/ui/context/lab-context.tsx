@@ -1,10 +1,12 @@
 // React context that provides the lab, its displayed view and its actions.
+
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { type Actions, createActions } from '../actions/actions';
 import { driveReplay } from '../playback/replay';
+import { playbackOf } from '../playback/store';
+import { type ShownView, ViewSource } from '../playback/view-source';
 import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
-import { type ShownView, ViewSource } from '../state/view-source';
 
 interface LabContextValue {
   readonly lab: ObservableLab;
@@ -33,7 +35,7 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
     [lab, leader],
   );
   useEffect(() => parts.source.connect(), [parts]);
-  useEffect(() => (leader === undefined ? driveReplay(lab) : undefined), [lab, leader]);
+  useEffect(() => (leader === undefined ? driveReplay(lab, playbackOf(lab)) : undefined), [lab, leader]);
   useEffect(() => (leader === undefined ? parts.guaranteeMonitor.connect() : undefined), [parts, leader]);
   return <LabContext value={parts}>{children}</LabContext>;
 }

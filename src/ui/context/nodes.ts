@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { nodesRemovedBy } from '../../trace/projections/ring';
 import type { ClusterView } from '../../trace/views/views';
-import type { ViewSource } from '../state/view-source';
+import type { ViewSource } from '../playback/view-source';
 import { useLab, useViewSelector, useViewSource } from './lab-context';
 
 /** Returns every node of a view, including removed ones. Before the first event, returns the configured nodes. */

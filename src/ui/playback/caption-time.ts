@@ -3,8 +3,8 @@ import { isLargeCluster } from '../../base/cluster-size';
 import { type LabTime, labTime } from '../../base/ids';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
+import { type CaptionedBeat, captionText } from '../../trace/story/captioned-beat';
 import { wordCount } from '../../trace/story/statements/wording';
-import { type CaptionedBeat, captionText } from '../state/story-store';
 
 export const MIN_CAPTION_MS = 1200;
 

@@ -3,8 +3,8 @@
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { Mechanism } from '../../base/view-names';
 import type { Beat } from '../../trace/story/beat';
+import type { CaptionedBeat } from '../../trace/story/captioned-beat';
 import { isAboutConcurrentWrites, isOneOf, type Kinds } from '../../trace/story/step-kinds';
-import type { CaptionedBeat } from '../state/story-store';
 
 const FALLBACKS: Kinds = ['node-skipped', 'hint-stored'];
 

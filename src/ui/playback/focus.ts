@@ -7,11 +7,10 @@ import { parseMechanism, parseStage } from '../../base/view-names';
 import { keyStateOf } from '../../trace/facts/replicas';
 import { keyHeadlineText } from '../../trace/headlines/key-headline';
 import { type Beat, keyNamedBy } from '../../trace/story/beat';
-import type { Subject } from '../state/story-store';
 import { viewAt } from '../state/view-at';
 import { figureOfCaption } from './figure';
 import type { Effect } from './messages';
-import type { Caption, Choices, Focus, Following, Now } from './playback';
+import type { Caption, Choices, Focus, Following, Now, Subject } from './playback';
 import { subjectIn } from './subject';
 
 const seenIn = ({ current }: Caption, { choices }: Following, { page }: Now): NonNullable<Focus['seen']> => ({
@@ -118,6 +117,7 @@ function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Fol
   if (followsKeys && choices.formKey !== last.formKey) focus = { ...focus, waitingKey: choices.formKey || undefined };
   if (choices.node !== last.node || isChosen('gossip')) focus = release(focus, ['node', 'peer']);
   if (isChosen('merkle')) focus = release(focus, ['range', 'pair']);
+  if (choices.keyChoices !== last.keyChoices && choices.key !== undefined) return chooseKey(focus, choices.key, now);
   if (!hasSelected(choices, last)) return focus;
 
   // A mark in the plot of the traffic has its own card, and leaves the key alone.

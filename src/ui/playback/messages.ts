@@ -4,9 +4,8 @@ import type { Mechanism, Stage } from '../../base/view-names';
 import type { Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
-import type { Subject } from '../state/story-store';
 import type { ViewPosition } from '../state/ui-store';
-import type { FeatureHold, Narration, Turn } from './playback';
+import type { FeatureHold, Narration, Subject, Turn } from './playback';
 
 /** A lab's playback as it is stored across a reload. `isAutoPaused` marks a pause that was only a hold. */
 export interface SavedPlayback {
@@ -40,11 +39,11 @@ export type Input =
   | { readonly kind: 'GiveUp'; readonly client: string }
   // The caption
   | { readonly kind: 'Pin'; readonly position: ViewPosition; readonly beat: Beat }
+  | { readonly kind: 'Stepped'; readonly event: LabEvent | undefined }
   | { readonly kind: 'SeekCaption' }
   | { readonly kind: 'ShowNextCaption' }
   // Its picture
   | { readonly kind: 'Follow' }
-  | { readonly kind: 'ChooseKey'; readonly key: string }
   | { readonly kind: 'ReleaseSubject'; readonly fields: readonly (keyof Subject)[] };
 
 export type ViewEffect =

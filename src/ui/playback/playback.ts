@@ -1,13 +1,21 @@
 // The state of one lab's playback, and what `step` may know about the present.
+
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import type { Mechanism, Stage } from '../../base/view-names';
 import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
+import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { ViewChange } from '../../lab/runs/run-file';
+import type { LabEvent } from '../../trace/events/event';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat, StoryState, Subject } from '../state/story-store';
+import type { CaptionedBeat } from '../../trace/story/captioned-beat';
 import type { ViewPosition } from '../state/ui-store';
 import type { ViewChoices } from '../state/view-choices';
+
+/** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */
+export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair'> & {
+  readonly request?: RequestId | undefined;
+};
 
 export type Transport = LabStatus['transport'];
 export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
@@ -156,6 +164,8 @@ export interface Page {
 
 /** What the user has chosen on the page. */
 export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, ViewChoices {
+  /** Counts the times that the user has chosen a key, which may be the selected one again. */
+  readonly keyChoices?: number;
   /** The key in the client's form. */
   readonly formKey?: string | undefined;
   readonly keptFigure?: Mechanism | undefined;
@@ -192,7 +202,18 @@ export interface Following {
 }
 
 /** What the caption and the user have put on display. */
-export interface Focus extends Pick<StoryState, 'subject' | 'figure' | 'recalled' | 'keyCaption'> {
+export interface Focus {
+  /**
+   * What the whole screen is about. Its `node`, `peer`, `range` and `pair` are set only where the caption's take the
+   * place of the user's. Undefined while no captions are followed, as in a lesson's steps.
+   */
+  readonly subject: Subject | undefined;
+  /** The figure that the captions have opened in the Overview. */
+  readonly figure: Mechanism;
+  /** Takes the caption's place on the stage, once the user has chosen another key. */
+  readonly keyCaption: string | undefined;
+  /** Takes the caption's place on the stage, while that shows a request which the user has selected. */
+  readonly recalled: { readonly caption: CaptionedBeat | undefined } | undefined;
   /** The part of the subject that the caption or the user has named. */
   readonly named: Omit<Subject, 'request'>;
   /** What was last followed. */
@@ -209,11 +230,11 @@ export interface Focus extends Pick<StoryState, 'subject' | 'figure' | 'recalled
 
 /** The story as it has been read so far. */
 export interface StoryView {
-  /** The captions, and the same story with every step. */
+  /** The captions, oldest first and including any after the playhead, and the same story with every step. */
   readonly beats: readonly CaptionedBeat[];
   readonly steps: readonly Beat[];
-  /** The steps that every view shares, if `steps` has others too. */
-  readonly outline?: readonly Beat[];
+  /** The steps that every view shares. They make the lines of Story and the marks of the timeline. */
+  readonly outline: readonly Beat[];
   /** The length of the trace that they cover. */
   readonly length: number;
   /** Beats keep their ids while this is the same object. */
@@ -223,6 +244,8 @@ export interface StoryView {
   /** Whether these are the beats of one watched request of the traffic. */
   readonly isWatched: boolean;
   readonly views: ViewTable;
+  /** Times a replay that begins at this position. */
+  readonly timeReplay?: (position: Exclude<ViewPosition, 'live'>) => Tempo;
   /** Undefined in a lesson's steps, which choose their own subjects. */
   readonly following?: Following | undefined;
 }
@@ -244,6 +267,10 @@ export interface Playback {
   readonly caption: Caption;
   readonly pictureWait: PictureWait | undefined;
   readonly focus: Focus;
+  /** The event that the user has just stepped to. The caption describes it in place of the beat. */
+  readonly steppedTo: LabEvent | undefined;
+  /** The timing with which history replays at the `auto` speed. */
+  readonly tempo: Tempo | undefined;
   readonly pace: Pace;
   /** The page and the story as the previous step saw them. */
   readonly page: Page;
@@ -293,6 +320,8 @@ export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => (
   caption: NO_CAPTION,
   pictureWait: undefined,
   focus: NO_FOCUS,
+  steppedTo: undefined,
+  tempo: undefined,
   pace: {
     seen: { at: trace.lastAt, length: trace.length },
     follow: NOT_FOLLOWING,

@@ -1,10 +1,12 @@
 // Moves the playhead through history while it is playing.
+
 import type { LabTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { frameClock } from '../browser/frame-clock';
-import { useStoryStore } from '../state/story-store';
 import { type PlaybackSegment, useUiStore, type ViewPosition } from '../state/ui-store';
-import { isReplaying } from './playback';
+import { neighbour } from './caption';
+import type { PlaybackRunner } from './effects';
+import { isReplaying, type Playback } from './playback';
 
 /** How often the view updates during replay. */
 const REFRESH_INTERVAL_MS = 100;
@@ -24,10 +26,10 @@ export function setReplay(isPlaying: boolean): void {
 }
 
 /** Advances the playhead whenever it is playing. Returns a function that stops doing so. */
-export function driveReplay(lab: ObservableLab): () => void {
+export function driveReplay(lab: ObservableLab, playback: PlaybackRunner): () => void {
   let stopTimer: (() => void) | undefined;
   const update = (): void => {
-    if (isReplaying(useUiStore.getState().viewPosition)) stopTimer ??= startTimer(lab);
+    if (isReplaying(useUiStore.getState().viewPosition)) stopTimer ??= startTimer(() => advance(lab, playback.state));
     else {
       stopTimer?.();
       stopTimer = undefined;
@@ -42,22 +44,22 @@ export function driveReplay(lab: ObservableLab): () => void {
   };
 }
 
-function startTimer(lab: ObservableLab): () => void {
+function startTimer(run: () => void): () => void {
   const offFrames = frameClock.subscribe(() => Number.POSITIVE_INFINITY); // keeps it running even with no diagram mounted
-  const timer = setInterval(() => advance(lab), REFRESH_INTERVAL_MS);
+  const timer = setInterval(run, REFRESH_INTERVAL_MS);
   return () => {
     clearInterval(timer);
     offFrames();
   };
 }
 
-function advance(lab: ObservableLab): void {
-  if (useStoryStore.getState().awaitsPicture) return;
+function advance(lab: ObservableLab, { pictureWait, story, caption }: Playback): void {
+  if (pictureWait?.isHolding) return;
 
   const at = frameClock.now();
   const { viewPosition, goTo } = useUiStore.getState();
   const { stretch } = playbackSegmentOf(viewPosition);
-  const hasMoreCaptions = useStoryStore.getState().navigator?.neighbour(1) !== undefined; // the last instant can have several
+  const hasMoreCaptions = neighbour(story?.beats ?? [], caption.current, 1) !== undefined; // the last instant can have several
 
   if (stretch !== undefined && at >= stretch.to) goTo({ at: stretch.to });
   else if (at >= lab.now() && !hasMoreCaptions) goTo('live');

@@ -1,8 +1,10 @@
 // Playback as a pure function. Each step catches up with the present, applies its input, and then decides in turn on the
 // caption, the queue, the picture, the holds and the pace.
+
 import { assertUnreachable } from '../../base/assert';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { hasWorkUnderWay } from '../../trace/facts/request-progress';
+import { mainEventBefore } from '../state/view-at';
 import * as captions from './caption';
 import * as clocks from './clock';
 import * as focuses from './focus';
@@ -32,13 +34,15 @@ const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'Act
 export function step(state: Playback, input: Input, now: Now): { state: Playback; effects: readonly Effect[] } {
   if (input.kind === 'EventsArrived') {
     const queue = input.events.reduce(queues.noteEvent, state.queue);
-    return { state: { ...state, queue, pace: paces.noteEvents(state, input.events, now) }, effects: [] };
+    const steppedTo = state.page.position === 'live' ? undefined : state.steppedTo;
+    return { state: { ...state, queue, steppedTo, pace: paces.noteEvents(state, input.events, now) }, effects: [] };
   }
 
   const transition = new Transition(state, now);
   transition.catchUp(input);
   transition.apply(input);
   transition.chooseCaption();
+  transition.followPlayhead(state);
   transition.advanceQueue();
   transition.followCaption(input);
   transition.decideHolds();
@@ -128,6 +132,9 @@ class Transition {
       case 'Pin':
         state.caption = { ...state.caption, pinned: input };
         break;
+      case 'Stepped':
+        state.steppedTo = input.event;
+        break;
       case 'SeekCaption':
         state.clock = clocks.pause(state.clock);
         state.caption = { ...state.caption, isSeeking: true };
@@ -137,9 +144,6 @@ class Transition {
         break;
       case 'ReleaseSubject':
         state.focus = focuses.release(state.focus, input.fields);
-        break;
-      case 'ChooseKey':
-        this.chooseKey(input.key);
         break;
       default:
         assertUnreachable(input);
@@ -271,6 +275,27 @@ class Transition {
       this.setLiveCaption(captions.chooseLiveCaption(state.caption, this.captioning, now));
   }
 
+  followPlayhead(before: Playback): void {
+    const { state, now } = this;
+    const { position } = now.page;
+    const hasMoved = position !== before.page.position;
+    const hasJumped = hasMoved && !(isReplaying(position) && isReplaying(before.page.position));
+    if (position === 'live' || now.story === undefined) {
+      state.tempo = undefined;
+      if (hasMoved) state.steppedTo = undefined;
+      return;
+    }
+
+    const isNew = hasJumped || before.story === undefined;
+    if (isNew) state.tempo = isReplaying(position) ? now.story.timeReplay?.(position) : undefined;
+
+    // A position with an index was reached by stepping, unless it is that of a beat. That depends on the view.
+    const { index } = position;
+    const { current } = state.caption;
+    if (isNew || current !== before.caption.current)
+      state.steppedTo = index === undefined || index === current?.index ? undefined : mainEventBefore(now, index);
+  }
+
   followCaption({ kind }: Input): void {
     const { state, now } = this;
     const following = now.story?.following;
@@ -300,13 +325,10 @@ class Transition {
     if (waitingKey === undefined || atMs === undefined) return;
 
     if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
-    else this.chooseKey(waitingKey);
-  }
-
-  private chooseKey(key: string): void {
-    const { state, now } = this;
-    const focus = focuses.withSubject(focuses.chooseKey(state.focus, key, now), state.caption, now);
-    state.focus = focuses.withFigure(focus, state.caption, now);
+    else {
+      const focus = focuses.withSubject(focuses.chooseKey(state.focus, waitingKey, now), state.caption, now);
+      state.focus = focuses.withFigure(focus, state.caption, now);
+    }
   }
 
   advanceQueue(): void {

@@ -5,7 +5,7 @@ import { isLoadRequest } from '../../base/load-request-ids';
 import type { Beat } from '../../trace/story/beat';
 import type { ClusterView, KeyView, RequestView } from '../../trace/views/views';
 import { isLoaded } from '../selectors/subject';
-import type { Subject } from '../state/story-store';
+import type { Subject } from './playback';
 
 /** Above this many events, a key is not switched automatically, because each switch rescans the trace. */
 const LONG_TRACE = 20_000;

@@ -1,10 +1,9 @@
 // Reads the viewport from the window and the page's stores.
 
 import { IS_EMBED } from '../browser/embedding';
+import { isRecording, useReplay } from '../playback/rerun-playback';
 import { datacenterNames } from '../selectors/datacenters';
-import { isRecording, useReplay } from '../state/rerun-playback';
 import { labOf, useRuns } from '../state/runs';
-import { useStoryStore } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import type { ScreenSize, Viewport } from './screen';
@@ -39,7 +38,7 @@ export function readViewport(): Viewport {
     hasRegions: datacenterNames(labOf(runs.shown)?.config ?? {}).length > 1,
     stage: ui.stage,
     isStageTab: ui.phoneTab === 'ring',
-    isWatching: useStoryStore.getState().watched !== undefined,
+    isWatching: ui.watched !== undefined,
     isRecording: isRecording(useReplay.getState()),
     hasSelectedRequest: ui.selectedRequest !== undefined,
     isUntouched: !ui.promptDismissed && selection === undefined,
@@ -50,7 +49,7 @@ export function readViewport(): Viewport {
 
 /** Calls `listener` whenever the viewport may have changed, until the page closes. */
 export function watchViewport(listener: () => void): void {
-  for (const store of [useUiStore, useRuns, useStoryStore, useTeaching, useReplay]) store.subscribe(listener);
+  for (const store of [useUiStore, useRuns, useTeaching, useReplay]) store.subscribe(listener);
   for (const query of [LOW, ...Object.values(DEFAULT_BREAKPOINTS), ...Object.values(PROJECTOR_BREAKPOINTS)])
     query?.addEventListener('change', listener);
 }

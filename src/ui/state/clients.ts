@@ -13,7 +13,6 @@ import { isGone, isResponsive } from '../../trace/facts/faults';
 import { partitionStart, sidesOf } from '../../trace/facts/partition';
 import type { ClusterView } from '../../trace/views/views';
 import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
-import { useStoryStore } from './story-store';
 import { type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
@@ -98,9 +97,8 @@ export function clearLastResponses(): void {
 
 /** Selects a key and copies it into the active form, unless the form has an unsaved value. */
 export function selectKeyAndFillForm(key: string): void {
-  const { client, select } = useUiStore.getState();
-  useStoryStore.getState().navigator?.chooseKey(key); // the key may be selected already, while a caption shows another
-  select({ selectedKey: key });
+  const { client, keyChoices } = useUiStore.getState();
+  useUiStore.setState({ selectedKey: key, keyChoices: keyChoices + 1 });
   changeForm(client, (form) => (form.typed ? form : { ...form, key }));
 }
 

@@ -1,5 +1,6 @@
 // The UI store: selection, playhead, open dialog and preferences. Cluster state is never stored here; it is derived
 // from the trace. Preferences persist in localStorage and are validated on load.
+
 import { z } from 'zod';
 import { create } from 'zustand';
 import { omitUndefined } from '../../base/collections';
@@ -8,6 +9,8 @@ import { type Mechanism, parseStage, type Stage } from '../../base/view-names';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { RunSelection } from '../../lab/runs/run-file';
 import { EVENT_CLASS_NAMES } from '../../trace/events/event-class';
+import type { Beat } from '../../trace/story/beat';
+import type { TrafficMark } from '../../trace/views/views';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form';
 
@@ -110,6 +113,12 @@ export interface UiState extends Selection, Preferences {
   readonly explained: 'key' | number | undefined;
   /** While it is set, the stage shows its answer in place of the view. */
   readonly question: Question | undefined;
+  /** Why? hides the caption, which may be about another request. */
+  readonly isCaptionHidden: boolean;
+  /** The request of the traffic that is being replayed. Its beats take the place of the run's. */
+  readonly watched: { readonly mark: TrafficMark; readonly beats: readonly Beat[] } | undefined;
+  /** Counts the times that the user has chosen a key. It may be selected already, while a caption shows another. */
+  readonly keyChoices: number;
   readonly areGuaranteesOpen: boolean;
   /** The user's choice to give the hash ring the stage, or to take it away. Without one, ring changes and lessons decide. */
   readonly isRingEnlarged: boolean | undefined;
@@ -187,6 +196,9 @@ export const useUiStore = create<UiState>()((set) => ({
   dialog: undefined,
   explained: undefined,
   question: undefined,
+  isCaptionHidden: false,
+  watched: undefined,
+  keyChoices: 0,
   areGuaranteesOpen: false,
   isRingEnlarged: undefined,
   term: undefined,

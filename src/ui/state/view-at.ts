@@ -28,7 +28,7 @@ export function positionAfter({ trace }: ObservableLab, index: number): ViewPosi
 }
 
 /** Returns the index one step back. Consecutive events of one node at one time count as a single step. */
-export function previousStepIndex({ trace }: ObservableLab, index: number): number {
+export function previousStepIndex({ trace }: Pick<ObservableLab, 'trace'>, index: number): number {
   const last = trace.eventAt(index - 1);
   let start = index - 1;
   while (start > trace.firstIndex && isSameStep(trace.eventAt(start - 1), last)) start--;
@@ -44,7 +44,7 @@ export function nextStepIndex({ trace }: ObservableLab, index: number): number {
 }
 
 /** Returns the event that best describes the step that ends at `index`: its last notable one, or else its first. */
-export function mainEventBefore(lab: ObservableLab, index: number): LabEvent | undefined {
+export function mainEventBefore(lab: Pick<ObservableLab, 'trace'>, index: number): LabEvent | undefined {
   const start = lab.trace.nextIndex(previousStepIndex(lab, index) - 1);
   const events = Array.from({ length: index - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
   return events.findLast((event) => severityOf(event) !== 'noise') ?? events[0];

@@ -1,6 +1,7 @@
 // Mounts real components on an in-process lab, with the page's styles and fonts. After each test it unmounts them,
 // closes the labs and resets the stores. CONTRIBUTING.md has an example.
 /// <reference types="@vitest/browser-playwright" />
+
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
@@ -21,9 +22,10 @@ import { LabProvider } from '../context/lab-context';
 import { type ConfigInput, type Page, PageContext } from '../context/page-context';
 import { ViewControlsContext } from '../context/view-controls';
 import { Narration } from '../features/laboratory/story/narration';
+import { narrated } from '../playback/narrated';
+import { playbackOf } from '../playback/store';
 import { leaveLesson } from '../session/commands';
 import { labOf, setMainLab, useRuns } from '../state/runs';
-import { useStoryStore } from '../state/story-store';
 import { type UiState, useUiStore } from '../state/ui-store';
 import { resetStores } from './resettable-stores';
 import { findClippedTexts, findEscapedTexts, findOverlappingTexts, recordCanvasTexts } from './text-checks';
@@ -155,15 +157,20 @@ async function nextPaint(): Promise<void> {
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 }
 
-/** Does what the player's Next does, and returns the caption. */
-export async function nextCaption(): Promise<string> {
-  await expect.poll(() => useStoryStore.getState().navigator, { message: 'nothing is narrated' }).toBeDefined();
+function shownLab(): ObservableLab {
   const lab = labOf(useRuns.getState().shown);
   assert(lab !== undefined, 'a mounted component has a lab');
+  return lab;
+}
 
-  await playbackActions(lab).nextBeat();
+export const narration = () => narrated(playbackOf(shownLab()).state);
+
+/** Does what the player's Next does, and returns the caption. */
+export async function nextCaption(): Promise<string> {
+  await expect.poll(() => narration().isNarrated, { message: 'nothing is narrated' }).toBe(true);
+  await playbackActions(shownLab()).nextBeat();
   await nextPaint();
-  return useStoryStore.getState().current?.text ?? '';
+  return narration().current?.text ?? '';
 }
 
 /** Goes from caption to caption, and stops at the first that matches. Returns all that were shown. */

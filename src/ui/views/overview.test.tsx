@@ -1,11 +1,11 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
-import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
-import { createLab, playUntil, screenshot, textProblems } from '../testing/mount';
+import { createLab, narration, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
 
 const SEAT = 'seat:14C';
@@ -83,7 +83,7 @@ it('keeps, releases and enlarges a figure by keyboard', async () => {
   button('Versions').element().focus();
   await userEvent.keyboard('{Enter}');
   await lab.client('phone').put('show', 'Hamlet');
-  await expect.poll(() => useStoryStore.getState().figure).toBe('ring');
+  await expect.poll(() => narration().figure).toBe('ring');
   await expect.element(button('Versions')).toHaveAttribute('aria-pressed', 'true');
   expect(figures()).toEqual(['versions']);
 

@@ -4,10 +4,10 @@ import type { Mechanism } from '../../base/view-names';
 import { IS_EMBED } from '../browser/embedding';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
+import { useNarration } from '../context/use-narration';
 import { figureNeededBy } from '../playback/figure';
 import { currentScene } from '../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../session/use-screen';
-import { shownCaption, useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 import { highlightedFigure, useFollowedFigure } from './common/use-figure';
 import { useTheme } from './common/use-theme';
@@ -72,7 +72,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const followed = useFollowedFigure();
   // An embed has no rows, so its one figure must be that of the caption.
   const isEmbeddedRun = IS_EMBED && !isLesson;
-  const needed = useStoryStore((story) => (isEmbeddedRun ? figureNeededBy(shownCaption(story)) : undefined));
+  const needed = useNarration((story) => (isEmbeddedRun ? figureNeededBy(story.caption) : undefined));
   const figure = given ?? needed ?? kept ?? followed;
 
   const room =

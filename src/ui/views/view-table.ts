@@ -3,10 +3,11 @@
 import { parseStage, type Stage } from '../../base/view-names';
 import type { ViewChange } from '../../lab/runs/run-file';
 import { type Beat, type BeatTopic, keyNamedBy } from '../../trace/story/beat';
+import type { CaptionedBeat } from '../../trace/story/captioned-beat';
 import type { SelectedReplicas } from '../../trace/story/merkle-beats';
 import { isAboutConcurrentWrites, isLoss, isOneOf, isSetback, type Kinds } from '../../trace/story/step-kinds';
+import type { Subject } from '../playback/playback';
 import { type Selected, storageNode } from '../selectors/subject';
-import type { CaptionedBeat, Subject } from '../state/story-store';
 import { NOW, type ViewChoices } from '../state/view-choices';
 import type { Moment } from './common/moment';
 

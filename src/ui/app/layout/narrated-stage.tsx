@@ -6,8 +6,8 @@ import { Button } from '../../components/button';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useActions } from '../../context/lab-context';
 import { Player } from '../../features/laboratory/playback/player';
+import { isRecording, useReplay } from '../../playback/rerun-playback';
 import { useShows } from '../../session/use-screen';
-import { isRecording, useReplay } from '../../state/rerun-playback';
 import { shownRun, useRuns } from '../../state/runs';
 import { TitleFrame } from './title-frame';
 

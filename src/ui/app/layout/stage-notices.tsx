@@ -2,8 +2,8 @@
 
 import { createPortal } from 'react-dom';
 import { prefetchedComponent } from '../../browser/lazy-component';
+import { useReplay } from '../../playback/rerun-playback';
 import { useNoticeArea } from '../../state/notice-area';
-import { useReplay } from '../../state/rerun-playback';
 import { shownRun, useRuns } from '../../state/runs';
 
 const UntracedLoadNotice = prefetchedComponent(

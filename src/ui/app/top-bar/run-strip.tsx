@@ -9,12 +9,12 @@ import { useActions } from '../../context/lab-context';
 import { closeSafely } from '../../features/laboratory/saved-runs/close-and-reopen';
 import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-editor/recording-strip';
 import { clockText } from '../../format/numbers';
+import { useReplay } from '../../playback/rerun-playback';
 import { type ActiveLesson, isLessonFinished } from '../../session/active-lesson';
 import { leaveLesson, returnToLesson } from '../../session/commands';
 import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
-import { useReplay } from '../../state/rerun-playback';
 import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
 import {
   changeRun,

@@ -1,5 +1,6 @@
 // @module-tag long
 // The controls and dialogs of the laboratory.
+
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Locator, page, userEvent } from 'vitest/browser';
 import { type Comparison, validateComparison } from '../../../analysis/comparison/comparison';
@@ -9,9 +10,8 @@ import { STAGES, type Stage } from '../../../base/view-names';
 import { writeUntil } from '../../actions/sample-data';
 import { playHistory } from '../../playback/replay';
 import { changeForm } from '../../state/clients';
-import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
-import { createLab, mount, screenshot } from '../../testing/mount';
+import { createLab, mount, narration, screenshot } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 import { StageView } from '../../views/stage-view';
 import { compactionsOf } from '../../views/storage/compaction-loader';
@@ -217,12 +217,12 @@ describe('the text of a recording', () => {
     });
 
     await mount(<RecordingLength />, { lab, isNarrated: true, ui: { stage: 'storage' } });
-    await expect.poll(() => useStoryStore.getState().beats.map(({ kind }) => kind)).toContain('compaction-merging');
+    await expect.poll(() => narration().beats.map(({ kind }) => kind)).toContain('compaction-merging');
     expect(page.getByText(/^Plays for/).query()).toBeNull();
 
     startLoading?.();
     await expect.element(page.getByText(/^Plays for/)).toBeVisible();
-    expect(useStoryStore.getState().beats.map(({ kind }) => kind)).toContain('key-merged');
+    expect(narration().beats.map(({ kind }) => kind)).toContain('key-merged');
   });
 });
 

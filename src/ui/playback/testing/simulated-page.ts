@@ -1,16 +1,17 @@
 // A real lab and its real playback on a simulated wall clock, so that minutes of a page's life take milliseconds.
+
 import { ConductorService } from '../../../lab/conductor-client/conductor-service';
 import { createInProcessExecutor } from '../../../lab/conductor-client/in-process';
 import { RingLab } from '../../../lab/facade/ring-lab';
 import { create } from '../../../lab/node-lab';
 import { currentNodes } from '../../context/nodes';
 import { StoryFeed } from '../../features/laboratory/story/story-feed';
-import { shownCaption } from '../../state/story-store';
 import type { Moment } from '../../views/common/moment';
 import { rulesOf, subjectOfCaption } from '../../views/view-table';
 import { modeOf } from '../clock';
 import { PlaybackRunner } from '../effects';
 import type { Input } from '../messages';
+import { narrated } from '../narrated';
 import type { Choices, Page, Turn } from '../playback';
 
 export const VISIBLE_PAGE: Page = {
@@ -100,6 +101,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
     const following = { choices, followsKeys: true, isBranch: false };
     return {
       ...captions,
+      outline: feed.outline(),
       following,
       length: lab.trace.length,
       source: feed.story,
@@ -127,7 +129,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
       ...{ trace: lab.trace, settings: lab.config, view: lab.trace.latest(), at: lab.now(), index: lab.trace.length },
       nodes: currentNodes(lab),
       selection: { node: choices.node, ...playback.state.focus.subject },
-      caption: shownCaption({ ...playback.state.focus, ...playback.state.caption }),
+      caption: narrated(playback.state).caption,
     }),
     mode: () => modeOf(playback.state.clock),
     requests: () => [...lab.view('requests').recent.values()],

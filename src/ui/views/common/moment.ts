@@ -4,7 +4,7 @@ import type { Settings } from '../../../trace/events/event';
 import type { TraceLog } from '../../../trace/log/trace-log';
 import type { Beat } from '../../../trace/story/beat';
 import type { ClusterView } from '../../../trace/views/views';
-import type { Subject } from '../../state/story-store';
+import type { Subject } from '../../playback/playback';
 
 export interface Moment {
   readonly trace: TraceLog;

@@ -1,6 +1,6 @@
 import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { ShownView } from '../../playback/view-source';
 import { useUiStore } from '../../state/ui-store';
-import type { ShownView } from '../../state/view-source';
 
 /** Returns the number of trace events that the displayed view reflects. */
 export function shownIndexOf(trace: ObservableLab['trace'], { view, at, live }: ShownView): number {

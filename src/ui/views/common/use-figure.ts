@@ -2,10 +2,10 @@
 import type { Mechanism } from '../../../base/view-names';
 import { DIAGRAM_PARTS, type DiagramPart } from '../../../course/parts';
 import { useLab } from '../../context/lab-context';
+import { useNarration } from '../../context/use-narration';
 import { currentScene } from '../../session/active-lesson';
 import { useScreen } from '../../session/use-screen';
 import type { Scene } from '../../state/lesson-scene';
-import { useStoryStore } from '../../state/story-store';
 
 /** A step that highlights one of these parts opens its figure. Hiding the first part hides the figure. */
 const FIGURE_PARTS: readonly (readonly [Mechanism, readonly DiagramPart[]])[] = [
@@ -24,7 +24,7 @@ export const highlightedFigure = ({ highlight, hide = [] }: Scene): Mechanism | 
 /** Returns the figure that is open unless the user keeps another. A lesson's step may have none. */
 export function useFollowedFigure(): Mechanism | undefined {
   const hasSlots = useLab().config.placement === 'modulo';
-  const figure = useStoryStore((story) => story.figure);
+  const figure = useNarration((story) => story.figure);
 
   return useScreen(({ guide, hidden, stages, shows }) => {
     // An exercise leaves out the views that it does not need, and a live class can hide what students typed.

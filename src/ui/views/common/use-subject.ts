@@ -4,16 +4,17 @@ import { useShallow } from 'zustand/shallow';
 import type { Beat } from '../../../trace/story/beat';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
+import { useNarration } from '../../context/use-narration';
+import type { Subject } from '../../playback/playback';
 import { subjectIn, subjectOfStep } from '../../playback/subject';
+import type { ShownView } from '../../playback/view-source';
 import { currentScene } from '../../session/active-lesson';
 import type { Screen } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
 import { formOf } from '../../state/clients';
 import type { Scene } from '../../state/lesson-scene';
-import { type Subject, shownCaption, useStoryStore } from '../../state/story-store';
 import { type UiState, useUiStore } from '../../state/ui-store';
 import { useViewChoices, type ViewChoices } from '../../state/view-choices';
-import type { ShownView } from '../../state/view-source';
 import type { Moment } from './moment';
 import { shownIndexOf } from './shown-index';
 import { highlightedFigure } from './use-figure';
@@ -41,7 +42,7 @@ export function useNarratedChoice<View extends keyof ViewChoices>(view: View, sc
 /** Returns the beat that the caption describes. A lesson's diagram has none, because the lesson has its own captions. */
 export function useCaptionBeat(): Beat | undefined {
   const followsBeat = useShows('current-beat');
-  return useStoryStore((story) => (followsBeat ? shownCaption(story) : undefined));
+  return useNarration((story) => (followsBeat ? story.caption : undefined));
 }
 
 /** Returns the key in the client's form, if the screen has that form and may name its key. */
@@ -50,7 +51,7 @@ export const shownFormKey = (ui: UiState, { shows, guide }: Screen): string | un
 
 /** Returns what every part of the screen is to draw. */
 export function useSubject(): Subject {
-  const followed = useStoryStore((story) => story.subject);
+  const followed = useNarration((story) => story.subject);
   const { key, request } = useGivenSubject(followed);
   const node = useUiStore((ui) => ui.selectedNode);
   return useMemo(() => ({ node, ...followed, key, request }), [node, followed, key, request]);
@@ -65,8 +66,8 @@ function useGivenSubject(followed: Subject | undefined): Pick<Subject, 'key' | '
   const formKey = useUiStore((ui) =>
     isOwn && ui.stage === 'ring' ? shownFormKey(ui, useScreen.getState()) : undefined,
   );
-  const caption = useStoryStore((story) => lesson && story.current);
-  const lastNarrated = useStoryStore(
+  const caption = useNarration((story) => lesson && story.current);
+  const lastNarrated = useNarration(
     ({ steps }) => caption && steps.findLast(({ request, index }) => request && index <= caption.index)?.request,
   );
 

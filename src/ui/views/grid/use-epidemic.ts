@@ -5,8 +5,8 @@ import { isResponsive } from '../../../trace/facts/faults';
 import { NewsHistory } from '../../../trace/log/news-history';
 import type { ClusterView } from '../../../trace/views/views';
 import { useLab, useView } from '../../context/lab-context';
+import { useNarration } from '../../context/use-narration';
 import { clockText } from '../../format/numbers';
-import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { shownIndexOf } from '../common/shown-index';
 import { type Grouping, useGrouping } from './cell-groups';
@@ -23,7 +23,7 @@ export function useEpidemic() {
   const { nodes } = grouping;
 
   // Of several nodes that fail together, the picture follows the same one as the story.
-  const verdict = useStoryStore(({ beats }) =>
+  const verdict = useNarration(({ beats }) =>
     beats.findLast((beat) => beat.at <= at && (beat.kind === 'marked-down' || beat.topic === 'fault')),
   );
   const narrated = verdict?.kind === 'marked-down' ? verdict.nodes[1] : undefined;

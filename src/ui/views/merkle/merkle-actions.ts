@@ -12,7 +12,6 @@ import { toast } from '../../browser/toast';
 import { playHistory } from '../../playback/replay';
 import { holdClock, playbackOf } from '../../playback/store';
 import { selectKeyAndFillForm } from '../../state/clients';
-import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { replicasOfRange, whyRoundCannotRun } from './merkle-text';
 import { skipToRepair } from './skip-to-repair';
@@ -143,11 +142,15 @@ function whenRoundsEnd(lab: ObservableLab, range: string): Promise<void> {
 const UNNARRATED_SECONDS = 9;
 
 /** Replays a finished round at the pace of its captions, and then returns to the present. */
-export function replayRound(actions: Actions, { startedAt: from, endedAt = from }: MerkleRoundView): void {
+export function replayRound(
+  lab: ObservableLab,
+  actions: Actions,
+  { startedAt: from, endedAt = from }: MerkleRoundView,
+): void {
   const to = addTime(endedAt, 1); // the captions of its last instant are read on the way
   const after = (us: number, seconds: number): number => {
-    const { tempo, beats } = useStoryStore.getState();
-    const isNarrated = beats.some(({ at, subject }) => subject?.view === 'merkle' && from <= at && at < to);
+    const { tempo, story } = playbackOf(lab).state;
+    const isNarrated = story?.beats.some(({ at, subject }) => subject?.view === 'merkle' && from <= at && at < to);
     return tempo && isNarrated ? tempo.after(us, seconds) : us + (seconds * (to - from)) / UNNARRATED_SECONDS;
   };
   const stretch = { from, to, tempo: { after } };

@@ -185,7 +185,7 @@ function ReplayButton({ round, onChoose }: ReplayButtonProps) {
   const actions = useActions();
   const replay = (): void => {
     onChoose({ round: round.round });
-    replayRound(actions, round);
+    replayRound(lab, actions, round);
   };
   return (
     <Button size="small" disabled={round.startedAt < lab.trace.beginsAt} onClick={replay}>

@@ -6,8 +6,8 @@ import type { DiagramPart } from '../../../course/parts';
 import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useView } from '../../context/lab-context';
+import { useNarration } from '../../context/use-narration';
 import { useHiddenParts, useShows } from '../../session/use-screen';
-import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
@@ -34,7 +34,7 @@ const selectMessage = (selectedMessage: MessageId) => useUiStore.getState().sele
 
 export function MessagesView() {
   const isBrief = useOmittedParts(DETAILS).includes('earlier');
-  const steps = useStoryStore((story) => story.steps);
+  const steps = useNarration((story) => story.steps);
   const [cache] = useState<MessagesCache>({});
   const { request, headline, sequence: whole } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
   const hidden = useHiddenParts();
@@ -85,7 +85,7 @@ interface ScrollingDiagramProps {
 
 function ScrollingDiagram({ sequence, room, isBrief, spacing, showsDisk }: ScrollingDiagramProps) {
   const [scroller, size] = useSize<HTMLDivElement>();
-  const beatMessages = useStoryStore(({ current }) => current?.messages);
+  const beatMessages = useNarration(({ current }) => current?.messages);
   const selected = useUiStore((ui) => ui.selectedMessage);
   const emphasised = useMemo(
     () => [...(beatMessages ?? []), ...(selected ? [selected] : [])],

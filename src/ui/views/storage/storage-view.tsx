@@ -22,12 +22,12 @@ import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
+import { useNarration } from '../../context/use-narration';
 import { bytesText } from '../../format/numbers';
+import type { ShownView } from '../../playback/view-source';
 import { storageNode } from '../../selectors/subject';
 import { MainDiagram, useScreen, useShows } from '../../session/use-screen';
-import { releaseSubject, useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
-import type { ShownView } from '../../state/view-source';
 import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { nodeTile } from '../picture/node-box';
@@ -73,9 +73,7 @@ interface NodeStorageProps {
 function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const selection = useSubject();
   const caption = useCaptionBeat();
-  const nextCaption = useStoryStore(
-    ({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1],
-  );
+  const nextCaption = useNarration(({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1]);
   const [chosen = '', followKey] = useChoice<string>(useUiStore((ui) => ui.selectedKey));
   const followsGets = useScreen(({ guide }) => guide !== undefined);
   const asked = useViewSelector(
@@ -161,7 +159,7 @@ function Notices({ node, replicas, problem }: Omit<NodeStorageProps, 'nodes'> & 
 
 /** Offers every node of a small cluster. Otherwise the selected key's replicas have tiles, and the rest are in a list. */
 function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
-  const { toggleNode } = useActions();
+  const { toggleNode, releaseSubject } = useActions();
   const canAct = useCanAct();
   const down = useViewSelector(({ view }) => nodes.filter((each) => view.nodes.get(each)?.state !== 'live').join(' '));
   const isDown = (each: NodeId) => down.split(' ').includes(each);

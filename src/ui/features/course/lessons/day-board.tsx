@@ -3,9 +3,10 @@
 import { useState } from 'react';
 import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../../../course/formulas/busiest-day';
 import { Button } from '../../../components/button';
-import { useLab, useView } from '../../../context/lab-context';
+import { useActions, useLab, useView } from '../../../context/lab-context';
+import { narrated } from '../../../playback/narrated';
+import { playbackOf } from '../../../playback/store';
 import type { ActiveLesson } from '../../../session/active-lesson';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { RingDiagram } from '../../../views/ring-diagram';
 import { StoryList } from '../../laboratory/story/story-list';
@@ -19,7 +20,9 @@ const RESULTS: Readonly<Record<DayEntry['result'], readonly [label: string, clas
 };
 
 export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; readonly isNarrow: boolean }) {
-  const { config, trace } = useLab();
+  const lab = useLab();
+  const { config, trace } = lab;
+  const { goToBeat } = useActions();
   const { view, at } = useView();
   const [wasOpened, setOpened] = useState(false);
   const step = lesson.story.steps[lesson.step] ?? lesson.story.steps.at(-1);
@@ -31,11 +34,11 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
     setOpened(true);
     select({ selectedRequest: request, selectedKey: key });
     // Several beats can share the moment, so go to this request's own.
-    const { beats, navigator } = useStoryStore.getState();
+    const { beats } = narrated(playbackOf(lab).state);
     const ofKey = beats.filter((beat) => beat.at === moment && beat.key === key);
     const beat = ofKey.findLast((each) => each.request === request) ?? ofKey.at(-1);
     if (beat === undefined) goTo({ at: moment });
-    else navigator?.goTo(beat);
+    else goToBeat(beat);
   };
   const closeMoment = () => {
     setOpened(false);

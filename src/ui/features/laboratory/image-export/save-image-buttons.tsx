@@ -4,8 +4,8 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
+import { useNarration } from '../../../context/use-narration';
 import { toFileName } from '../../../format/file-name';
-import { useStoryStore } from '../../../state/story-store';
 import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from './element-to-svg';
 
 interface SaveImageButtonsProps {
@@ -18,10 +18,10 @@ interface SaveImageButtonsProps {
 const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
 
 export function SaveImageButtons({ diagram, name }: SaveImageButtonsProps) {
+  const caption = useNarration(({ current }) => current?.text);
   const save = (format: ImageFormat) => {
     const parts = pictureParts(document, `[data-diagram="${diagram}"]`);
-    const headline =
-      diagram === 'ring' ? (useStoryStore.getState().current?.text ?? 'The cluster') : outerHeadline(parts);
+    const headline = diagram === 'ring' ? (caption ?? 'The cluster') : outerHeadline(parts);
     if (parts.length > 0) void saveImage(parts, headline, `ringside ${name}`, format);
   };
   return (

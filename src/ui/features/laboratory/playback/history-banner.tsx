@@ -6,8 +6,8 @@ import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useStatus, useView, useViewSelector } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
+import { useReplay } from '../../../playback/rerun-playback';
 import { useShows } from '../../../session/use-screen';
-import { useReplay } from '../../../state/rerun-playback';
 
 export function HistoryBanner() {
   const isShown = useShows('history-banner');

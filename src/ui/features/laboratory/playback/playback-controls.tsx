@@ -4,9 +4,9 @@ import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { usePage } from '../../../context/page-context';
+import { useNarration } from '../../../context/use-narration';
 import { isRunning, modeOf } from '../../../playback/clock';
 import { usePlayback } from '../../../playback/store';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 
 /** History can always move on. The live lab can only while it is open and this tab controls it. */
@@ -23,7 +23,7 @@ interface PlaybackControlsProps {
 }
 
 export function PlaybackControls({ compact, isNarrated = false }: PlaybackControlsProps) {
-  const isLoading = useStoryStore(({ navigator }) => isNarrated && navigator === undefined);
+  const isLoading = useNarration((story) => isNarrated && !story.isNarrated);
   // The press that reaches this button has already woken a resting lab.
   const isRunningOrResting = usePlayback(useLab(), ({ clock }) => isRunning(clock) || modeOf(clock) === 'rest');
   const labPlays = useViewSelector((_, { phase }) => phase === 'open') && isRunningOrResting;

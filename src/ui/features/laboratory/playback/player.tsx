@@ -4,11 +4,11 @@ import type { ReactNode } from 'react';
 import { countOf } from '../../../../base/text/count-of';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { modeOf } from '../../../playback/clock';
+import { useReplay } from '../../../playback/rerun-playback';
 import { usePlayback } from '../../../playback/store';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { useReplay } from '../../../state/rerun-playback';
-import { useStoryStore } from '../../../state/story-store';
 import { RunsMenu } from '../saved-runs/runs-menu';
 import { LabClock } from './lab-clock';
 import { PlaybackControls } from './playback-controls';
@@ -86,7 +86,7 @@ export const PlainPlayer = () => (
 function CaptionSlot({ className }: { readonly className: string }) {
   const hasSummary = useReplay() === 'summary';
   const isFirstScreen = useShows('welcome');
-  const hasCaption = useStoryStore(({ current, steppedTo }) => (current ?? steppedTo) !== undefined);
+  const hasCaption = useNarration(({ current, steppedTo }) => (current ?? steppedTo) !== undefined);
   const { n } = useLab().config;
 
   if (isFirstScreen && !hasCaption)

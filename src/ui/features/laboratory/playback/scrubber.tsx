@@ -1,19 +1,19 @@
 // The timeline: a slider over the story's captions, with the mark of each line of Story.
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { useActions, useLab } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { clockText } from '../../../format/numbers';
 import { playbackOf } from '../../../playback/store';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { timelineOf } from '../story/story-model';
 import { SeekScheduler } from './seek-scheduler';
 
 export function Scrubber() {
   const lab = useLab();
-  const { backToNow } = useActions();
-  const outline = useStoryStore((story) => story.outline);
-  const beats = useStoryStore((story) => story.beats);
-  const current = useStoryStore((story) => story.current);
+  const { backToNow, goToBeat } = useActions();
+  const outline = useNarration((story) => story.outline);
+  const beats = useNarration((story) => story.beats);
+  const current = useNarration((story) => story.current);
   const isLive = useUiStore((ui) => ui.viewPosition === 'live');
   const { marks, places } = useMemo(() => timelineOf({ outline, beats }, lab.trace.latest()), [outline, beats, lab]);
   const track = useRef<HTMLDivElement>(null);
@@ -32,7 +32,7 @@ export function Scrubber() {
     if (beat === undefined) return backToNow();
     // New beats would shift the scale under the pointer.
     playbackOf(lab).dispatch({ kind: 'Pause' });
-    useStoryStore.getState().navigator?.goTo(beat);
+    goToBeat(beat);
   };
 
   // Captions are not evenly spaced, so the native slider cannot handle the pointer.

@@ -6,21 +6,22 @@ import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-su
 import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab, useStatus, useViewSelector } from '../../../context/lab-context';
-import { playableUntil } from '../../../state/rerun-playback';
+import { useNarration } from '../../../context/use-narration';
+import { playableUntil } from '../../../playback/rerun-playback';
 import { usePercent, useReplayProgress } from '../../../state/restoring';
 import { shownRun, useRuns } from '../../../state/runs';
-import { useStoryStore } from '../../../state/story-store';
 import { storyTempo } from '../story/story-pace';
 
 /** The playing time depends on all the captions. Until they are known, and at a fixed speed, only the actions are counted. */
 export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
-  const { navigator, beats } = useStoryStore();
+  const beats = useNarration((story) => story.beats);
+  const isNarrated = useNarration((story) => story.isNarrated);
   const isIncomplete = useReplayProgress(useLab()) !== undefined || beats.some(({ isLoading }) => isLoading);
   const source = useRuns((runs) => shownRun(runs)?.source);
   const actions = source && countOf(source.commands.length, 'action');
-  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed)) return actions;
+  if (isIncomplete || !isNarrated || !isAutoSpeed(speed)) return actions;
 
   const slowdown = messageSecondsOf(speed) / MESSAGE_SECONDS;
   const seconds = Math.max(1, Math.round(slowdown * storyTempo(beats, trace.beginsAt, now).seconds));

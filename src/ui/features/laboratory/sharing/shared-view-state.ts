@@ -2,10 +2,10 @@
 
 import { parseMechanism, parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
+import { presentRecording } from '../../../playback/rerun-playback';
 import { holdClock } from '../../../playback/store';
 import { changeForm } from '../../../state/clients';
 import { type OpenRunOptions, openRun } from '../../../state/open-run';
-import { presentRecording } from '../../../state/rerun-playback';
 import { labOf, useRuns } from '../../../state/runs';
 import { parseSideTab, type UiState, useUiStore } from '../../../state/ui-store';
 

@@ -3,11 +3,12 @@ import { type Mechanism, parseMechanism, parseStage, type Stage } from '../../..
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { currentNodes } from '../../../context/nodes';
 import { figureNeededBy, figureOfCaption } from '../../../playback/figure';
+import type { Subject } from '../../../playback/playback';
 import { subjectIn } from '../../../playback/subject';
 import { storageNode } from '../../../selectors/subject';
-import type { CaptionedBeat, Subject } from '../../../state/story-store';
 import type { UiState } from '../../../state/ui-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';

@@ -1,8 +1,8 @@
 // Chooses the slides that a deck has by default.
 
 import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
-import type { CaptionedBeat } from '../../../state/story-store';
 import { rulesOf } from '../../../views/view-table';
 import { captionsIn, isSampleWriting, isWrite, type Scene, statementsOf } from './scenes';
 import { shortenedDeck, WANTED_SLIDES } from './shortened-deck';

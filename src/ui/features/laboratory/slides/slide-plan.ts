@@ -5,11 +5,11 @@ import { joinWithAnd } from '../../../../base/text/format-list';
 import { versionId } from '../../../../trace/events/causality';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
 import type { TraceLog } from '../../../../trace/log/trace-log';
+import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
 import { shortKey } from '../../../../trace/text/short-value';
 import { countText } from '../../../../trace/text/units';
 import { versionLabel } from '../../../../trace/text/version-label';
 import type { KeyView } from '../../../../trace/views/views';
-import { type CaptionedBeat, captionText } from '../../../state/story-store';
 
 /** A picture shows the moment of `beat`, and only its messages. */
 export type Slide = { readonly text: string } & (

@@ -1,4 +1,5 @@
 // Saves the story as slides, each with its picture. Like a handout, the browser prints them.
+
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import type { RequestId } from '../../../../base/ids';
@@ -11,8 +12,8 @@ import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox } from '../../../components/fields';
 import { useActions, useLab } from '../../../context/lab-context';
+import { SlideSubject } from '../../../context/use-narration';
 import { OnSlide } from '../../../session/use-screen';
-import { type StoryState, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
 import { Overview } from '../../../views/overview';
@@ -87,7 +88,9 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
           {isDrawing && (
             <OnSlide value>
               <div ref={canvas} inert className={CANVAS_CLASS} style={CANVAS_SIZE}>
-                <SlidePicture {...drawing} />
+                <SlideSubject value={drawing.subject}>
+                  <SlidePicture {...drawing} />
+                </SlideSubject>
               </div>
             </OnSlide>
           )}
@@ -183,8 +186,7 @@ async function waitUntilDrawn(canvas: RefObject<HTMLElement | null>): Promise<vo
   }
 }
 
-function show(stage: Stage, { subject, keyCaption, recalled }: Partial<StoryState>, selectedRequest?: RequestId): void {
-  useStoryStore.setState({ subject, keyCaption, recalled });
+function show(stage: Stage, selectedRequest?: RequestId): void {
   withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest }));
 }
 
@@ -201,7 +203,7 @@ function printAs(name: string): void {
 
 /** `print` moves the playhead to each slide in turn, exports the picture in `canvas`, and opens the print dialog. */
 function usePrinting(name: string) {
-  const { backToNow } = useActions();
+  const { backToNow, goToBeat } = useActions();
   const canvas = useRef<HTMLDivElement>(null);
   const [drawing, setDrawing] = useState<PlannedPage>();
   const [drawn, setDrawn] = useState<readonly (PlannedPage & { readonly url: string | undefined })[]>([]);
@@ -211,9 +213,9 @@ function usePrinting(name: string) {
 
   /** Resolves to the picture's object URL, or to undefined if the dialog has been closed. */
   const drawPicture = async (page: PlannedPage, beat: Beat): Promise<string | undefined> => {
-    useStoryStore.getState().navigator?.goTo(beat);
+    goToBeat(beat);
     // The page behind the dialog stays on the Overview.
-    show('ring', { subject: page.subject });
+    show('ring');
     flushSync(() => setDrawing(page));
     await waitUntilDrawn(canvas);
 
@@ -241,14 +243,13 @@ function usePrinting(name: string) {
 
   const print = async (pages: readonly PlannedPage[]) => {
     const { viewPosition, goTo, stage, selectedRequest } = useUiStore.getState();
-    const story = useStoryStore.getState();
     setDrawn([]);
     setDrawing(pages[0]);
     const isComplete = await draw(pages).catch(showError);
 
     flushSync(() => {
       setDrawing(undefined);
-      show(stage, story, selectedRequest); // this changes the page's title
+      show(stage, selectedRequest); // this changes the page's title
     });
     if (viewPosition === 'live') backToNow();
     else goTo(viewPosition);

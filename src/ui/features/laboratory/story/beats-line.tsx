@@ -1,9 +1,10 @@
 // A story line for a fault or a finding, and the parts that it shares with a request's line.
+
 import { type ReactNode, useState } from 'react';
 import type { Beat } from '../../../../trace/story/beat';
 import { ignoreDoubleClick } from '../../../browser/single-click';
+import { useActions } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
-import { useStoryStore } from '../../../state/story-store';
 import { lineTitle } from './line-titles';
 import type { ShownLine } from './story-model';
 
@@ -75,6 +76,8 @@ export function StepList({
   readonly steps: readonly Beat[];
   readonly currentId: number | undefined;
 }) {
+  const { goToBeat } = useActions();
+
   return (
     <div className="pb-1.5 pl-[0.6875rem] empty:hidden">
       {steps.map((step) => (
@@ -84,7 +87,7 @@ export function StepList({
           data-beat={step.kind}
           aria-current={step.id === currentId ? 'step' : undefined}
           title={`Go to ${clockText(step.at)}`}
-          onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(step))}
+          onClick={ignoreDoubleClick(() => goToBeat(step))}
           className="block min-h-6 w-full border-l-2 border-ink/10 py-1 pr-2 pl-[0.6875rem] text-left text-xs text-ink-2 -outline-offset-2 wrap-anywhere hover:text-ink hover:underline aria-[current]:border-accent aria-[current]:text-ink"
         >
           {step.text}

@@ -1,11 +1,13 @@
 // The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
 
 import { historyProgress } from '../../../../lab/browser-session/restore-history';
+import { captionText } from '../../../../trace/story/captioned-beat';
 import { describeEvent } from '../../../../trace/text/describe-event';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { useIsRestoring, usePercent } from '../../../state/restoring';
-import { captionText, shownCaption, useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
 
 const LINE_HEIGHT = 1.2;
 /** The mean width of a character, with an allowance for the ragged ends of lines. */
@@ -23,9 +25,10 @@ function fontSizeOf({ length }: string): string {
 /** Fills its parent, which must have a fixed height so that the diagram does not move. */
 export function Caption() {
   const isRestoring = useIsRestoring(useLab());
-  const beat = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : shownCaption(story)));
-  const keyCaption = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : story.keyCaption));
-  const event = useStoryStore((story) => (keyCaption === undefined ? story.steppedTo : undefined));
+  const isHidden = useUiStore((ui) => ui.isCaptionHidden) || isRestoring;
+  const beat = useNarration((story) => (isHidden ? undefined : story.caption));
+  const keyCaption = useNarration((story) => (isHidden ? undefined : story.keyCaption));
+  const event = useNarration((story) => (keyCaption === undefined ? story.steppedTo : undefined));
   const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
   const text = event === undefined ? sentence?.text : describeEvent(event);
 

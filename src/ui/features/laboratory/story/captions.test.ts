@@ -3,8 +3,8 @@ import type { RequestId } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import type { Beat } from '../../../../trace/story/beat';
+import { captionText } from '../../../../trace/story/captioned-beat';
 import { beatsOf } from '../../../../trace/story/story';
-import { captionText } from '../../../state/story-store';
 import { captionsOf, withBriefDetection } from './captions';
 import { StoryFeed } from './story-feed';
 

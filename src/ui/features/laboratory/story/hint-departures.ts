@@ -2,8 +2,8 @@
 // picture, so the step that sends it gets a caption too.
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
-import type { CaptionedBeat } from '../../../state/story-store';
 
 /** Of hints that leave one after another, the first speaks for all, unless one has to go to another fallback. */
 export function withHintDepartures(

@@ -4,9 +4,9 @@ import { countOf } from '../../../../base/text/count-of';
 import { clientKeyOfRecord, recordKeyLabel } from '../../../../trace/headlines/record-text';
 import { entriesText } from '../../../../trace/headlines/storage-headline';
 import type { Beat } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { SMALL_PRINT } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
-import type { CaptionedBeat } from '../../../state/story-store';
 import type { MergedKey } from '../../../views/storage/compaction-excerpt';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 

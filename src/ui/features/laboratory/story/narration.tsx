@@ -1,32 +1,28 @@
-// While mounted, gives the displayed lab's story to its playback, and publishes the caption that playback chooses.
+// While mounted, gives the displayed lab's story to its playback.
 
 import { useEffect } from 'react';
 import { shallow } from 'zustand/shallow';
-import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import { endOfRun } from '../../../../lab/runs/run-file';
-import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { IS_EMBED } from '../../../browser/embedding';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
-import { neighbour } from '../../../playback/caption';
-import { flightTimes, MIN_CAPTION_MS } from '../../../playback/caption-time';
+import { MIN_CAPTION_MS } from '../../../playback/caption-time';
 import type { ViewEffect } from '../../../playback/messages';
+import { narrated } from '../../../playback/narrated';
 import { type Choices, type Following, isReplaying, type Playback, type StoryView } from '../../../playback/playback';
+import { playableUntil } from '../../../playback/rerun-playback';
 import { playbackOf } from '../../../playback/store';
 import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
-import { playableUntil } from '../../../state/rerun-playback';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
-import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
-import { type UiState, useUiStore } from '../../../state/ui-store';
-import { mainEventBefore } from '../../../state/view-at';
+import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { useViewChoices } from '../../../state/view-choices';
 import { withoutHistoryEntry } from '../../../state/view-history';
 import { shownFormKey } from '../../../views/common/use-subject';
@@ -36,8 +32,7 @@ import { openView } from './open-view';
 import { StoryFeed } from './story-feed';
 import { storyTempo } from './story-pace';
 
-const STORY_CHOICES = ['showsEveryStep', 'showsDetails'] as const;
-const NO_BEATS: readonly Beat[] = [];
+const STORY_CHOICES = ['showsEveryStep', 'showsDetails', 'watched'] as const;
 
 /** The shared runs in which the recipient has chosen a view of their own. */
 const overridden = new WeakSet<ObservableLab>();
@@ -52,13 +47,6 @@ function connect(lab: ObservableLab): () => void {
   const playback = playbackOf(lab);
   const feed = new StoryFeed(lab.trace, compactionsOf(lab));
   const tick = () => playback.dispatch({ kind: 'Tick' });
-  const navigator: StoryNavigator = {
-    latestBeats: () => readStory(lab, feed).beats,
-    neighbour: (direction) => neighbour(playback.state.story?.beats ?? [], playback.state.caption.current, direction),
-    goTo: (beat) => goToBeat(lab, beat),
-    chooseKey: (key) => playback.dispatch({ kind: 'ChooseKey', key }),
-    release: (fields) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
-  };
 
   const { activity, fork, source } = shownRun(useRuns.getState()) ?? {};
   const shared = (activity ?? fork) === undefined ? source?.shown : undefined;
@@ -93,10 +81,8 @@ function connect(lab: ObservableLab): () => void {
 
   const stops = [
     () => clearTimeout(start),
-    playback.store.subscribe((now, before) => publish(lab, now, before)),
     playback.store.subscribe((now) => inspectAhead(lab, feed, now)),
     () => closePreparedInspector(lab),
-    lab.on('events', () => useStoryStore.getState().steppedTo && useStoryStore.setState({ steppedTo: undefined })),
     useUiStore.subscribe((now, before) => {
       const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
       if (hasOtherStory || !shallow(choicesIn(now), choicesIn(before))) tick();
@@ -104,39 +90,47 @@ function connect(lab: ObservableLab): () => void {
     useScreen.subscribe((now, before) => (now.guide === undefined) !== (before.guide === undefined) && tick()),
     useViewChoices.subscribe(tick),
     compactionsOf(lab).subscribe(tick),
-    useStoryStore.subscribe((now, before) => now.watched !== before.watched && tick()),
   ];
-  playback.setStory(
-    () => ({ ...readStory(lab, feed), following: follows() ? readFollowing() : undefined }),
-    changeView,
-  );
-  useStoryStore.setState({ navigator });
+  playback.setStory(() => {
+    const story = readStory(lab, feed);
+    const following = follows() ? readFollowing() : undefined;
+    return { ...story, following, timeReplay: (position) => timeReplay(lab, story.beats, position) };
+  }, changeView);
 
   return () => {
     playback.setStory(undefined);
     for (const stop of stops) stop();
-    useStoryStore.setState({ navigator: undefined, steppedTo: undefined, tempo: undefined });
   };
 }
 
 const choicesIn = (ui: UiState): Choices => ({
   ...useViewChoices.getState(),
   key: ui.selectedKey,
+  keyChoices: ui.keyChoices,
   node: ui.selectedNode,
   request: ui.selectedRequest,
   formKey: shownFormKey(ui, useScreen.getState()),
   keptFigure: ui.keptFigure,
   isFigureHeld: ui.heldFigures > 0,
   isSharing: ui.dialog === 'share',
-  isExplaining: (ui.question ?? ui.explained ?? useStoryStore.getState().watched) !== undefined,
+  isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
 });
 
 function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const { length } = lab.trace;
   const views = { rulesOf, subjectOfCaption };
-  const { watched } = useStoryStore.getState();
+  const { watched } = useUiStore.getState();
   if (watched !== undefined)
-    return { beats: watched.beats, steps: watched.beats, length, source: watched, subject: '', isWatched: true, views };
+    return {
+      beats: watched.beats,
+      steps: watched.beats,
+      outline: watched.beats,
+      length,
+      source: watched,
+      subject: '',
+      isWatched: true,
+      views,
+    };
 
   const { selectedKey, selectedNode, stage, showsEveryStep, showsDetails } = useUiStore.getState();
   const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
@@ -157,30 +151,6 @@ function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   return { beats, steps, outline: feed.outline(), length, source: feed.story, subject, isWatched: false, views };
 }
 
-function publish(lab: ObservableLab, playback: Playback, before: Playback): void {
-  const { beats = NO_BEATS, steps = NO_BEATS, outline = steps } = playback.story ?? {};
-  const { current } = playback.caption;
-  const shown = useStoryStore.getState();
-  if (shown.beats !== beats || shown.steps !== steps || shown.outline !== outline || shown.current !== current)
-    useStoryStore.setState({ beats, steps, outline, current });
-
-  const { subject, figure, keyCaption, recalled } = playback.focus;
-  if (figure !== shown.figure) useStoryStore.setState({ figure });
-  if (subject !== before.focus.subject || keyCaption !== before.focus.keyCaption || recalled !== before.focus.recalled)
-    useStoryStore.setState({ subject, keyCaption, recalled });
-
-  const awaitsPicture = playback.pictureWait?.isHolding === true;
-  if (awaitsPicture !== shown.awaitsPicture) useStoryStore.setState({ awaitsPicture });
-
-  const { position } = playback.page;
-  const hasJumped = position !== before.page.position && !(isReplaying(position) && isReplaying(before.page.position));
-  if (hasJumped || before.story === undefined)
-    useStoryStore.setState({ steppedTo: steppedEvent(lab, playback), tempo: replayTempo(lab, playback) });
-  // Another view can have a caption for the same event, or lack one.
-  else if (position !== 'live' && !isReplaying(position) && current !== before.caption.current)
-    useStoryStore.setState({ steppedTo: steppedEvent(lab, playback) });
-}
-
 /** Prepares the next recorded view that inspects nodes. The open view first gets time to take what was prepared for it. */
 function inspectAhead(lab: ObservableLab, feed: StoryFeed, { page, caption, pictureWait }: Playback): void {
   const { current, shownAtMs } = caption;
@@ -191,36 +161,16 @@ function inspectAhead(lab: ObservableLab, feed: StoryFeed, { page, caption, pict
   if (next !== undefined && next.at <= lab.now() && next.stage !== page.stage) prepareInspector(lab, next.at);
 }
 
-/** A position with an index was reached by stepping, unless it is that of a beat. */
-function steppedEvent(lab: ObservableLab, { page: { position }, caption }: Playback): LabEvent | undefined {
-  if (position === 'live' || position.index === undefined || position.index === caption.current?.index)
-    return undefined;
-  return mainEventBefore(lab, position.index);
-}
-
-function replayTempo(lab: ObservableLab, { page: { position }, story }: Playback): Tempo | undefined {
-  if (position === 'live' || !isReplaying(position)) return undefined;
-
+function timeReplay(lab: ObservableLab, beats: readonly Beat[], position: Exclude<ViewPosition, 'live'>): Tempo {
   const isGrowing = position.stretch === undefined && replayProgressOf(lab) !== undefined;
-  let timed = { beats: story?.beats ?? [], until: position.stretch?.to ?? playableUntil(lab) };
+  let timed = { beats, until: position.stretch?.to ?? playableUntil(lab) };
   let tempo = storyTempo(timed.beats, position.at, timed.until);
 
   const after: Tempo['after'] = (us, seconds) => {
-    const latest = isGrowing ? { beats: useStoryStore.getState().beats, until: playableUntil(lab) } : timed;
+    const latest = isGrowing ? { beats: narrated(playbackOf(lab).state).beats, until: playableUntil(lab) } : timed;
     if (!shallow(latest, timed)) tempo = storyTempo(latest.beats, position.at, latest.until);
     timed = latest;
     return Math.max(us, tempo.after(us, (seconds * MESSAGE_SECONDS) / messageSecondsOf(lab.status().speed)));
   };
   return { after };
-}
-
-function goToBeat(lab: ObservableLab, beat: Beat): void {
-  const playback = playbackOf(lab);
-  const next = playback.state.story?.steps.find(({ at }) => at > beat.at)?.at ?? lab.now();
-  const flights = flightTimes(beat, lab.trace).filter((us) => us > 0);
-  const halfway = flights.length === 0 ? 0 : Math.floor(Math.min(...flights, next - beat.at) / 2);
-
-  const position = { at: labTime(beat.at + halfway), index: beat.index };
-  playback.dispatch({ kind: 'Pin', position, beat });
-  useUiStore.getState().goTo(position);
 }

@@ -5,8 +5,9 @@ import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { shortKey } from '../../../../trace/text/short-value';
-import type { CaptionedBeat, Subject } from '../../../state/story-store';
+import type { Subject } from '../../../playback/playback';
 import { eventsBefore } from '../../../state/view-at';
 import { rulesOf } from '../../../views/view-table';
 

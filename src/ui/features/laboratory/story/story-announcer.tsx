@@ -1,21 +1,25 @@
 // Announces the story's captions to screen readers, whether or not the layout shows them.
+
 import { useEffect, useRef, useState } from 'react';
 import type { LabTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
 import { isOutcome } from '../../../../trace/story/step-kinds';
 import { describeEvent } from '../../../../trace/text/describe-event';
 import { announce, clearAnnouncements, useAnnouncement } from '../../../announcer/announcer';
 import { useLab } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { clockText } from '../../../format/numbers';
 import { isResult } from '../../../playback/caption';
+import { narrated } from '../../../playback/narrated';
+import { playbackOf } from '../../../playback/store';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { type CaptionedBeat, captionText, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 
 /** `since` is the lab time when the page appeared. This component loads later, and catches up from that time. */
 export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has captions of its own
-  const isWatching = useStoryStore(({ watched }) => watched !== undefined);
+  const isWatching = useUiStore(({ watched }) => watched !== undefined);
   const showsUserText = useShows('user-text');
   const hasHistoryLabel = useShows('history-label') && !isWatching;
 
@@ -24,7 +28,7 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   useLiveCaptions(since, showsUserText);
 
   const isPast = useUiStore(({ viewPosition }) => viewPosition !== 'live');
-  const current = useStoryStore((story) => story.current);
+  const current = useNarration((story) => story.current);
 
   // A finished lesson stays at its last caption until it hands over its cluster.
   const [isLessonTime, setLessonTime] = useState(isLesson);
@@ -32,9 +36,10 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   if (!isLesson && isLessonTime && !isPast) setLessonTime(false);
   const isMuted = !showsUserText || (isLessonTime && !isWatching);
 
-  const selected = useStoryStore(({ keyCaption, steppedTo, recalled }) => {
+  const selected = useNarration(({ keyCaption, steppedTo, isRecalled, caption }) => {
     if (keyCaption !== undefined) return keyCaption;
-    return steppedTo === undefined ? recalled?.caption && captionText(recalled.caption) : describeEvent(steppedTo);
+    if (steppedTo !== undefined) return describeEvent(steppedTo);
+    return isRecalled && caption !== undefined ? captionText(caption) : undefined;
   });
   useAnnouncement(isMuted ? undefined : selected, 'routine');
 
@@ -68,7 +73,7 @@ function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): vo
   const lab = useLab();
   const isLive = useUiStore(({ viewPosition }) => viewPosition === 'live');
   const isLesson = useScreen(({ guide }) => guide !== undefined);
-  const current = useStoryStore((story) => story.current);
+  const current = useNarration((story) => story.current);
   /** The time of the latest caption, and the texts that have been announced for that time. */
   const heard = useRef(since === undefined ? undefined : { at: since, texts: new Set<string>() });
 
@@ -79,7 +84,7 @@ function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): vo
     }
 
     heard.current ??= { at: lab.now(), texts: new Set() };
-    const { beats } = useStoryStore.getState();
+    const { beats } = narrated(playbackOf(lab).state);
     for (const beat of beats.slice(0, beats.findIndex(({ id }) => id === current?.id) + 1)) {
       if (beat.at < heard.current.at || (beat.id !== current?.id && !isResult(beat))) continue;
       if (beat.at > heard.current.at) heard.current = { at: beat.at, texts: new Set() };

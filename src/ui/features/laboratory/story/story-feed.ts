@@ -7,11 +7,11 @@ import { MAX_VIEW_CHANGES, type ViewChange } from '../../../../lab/runs/run-file
 import type { EventOf } from '../../../../trace/events/event';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat, BeatClass } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
 import { pushBounded } from '../../../../trace/views/bounded';
-import type { CaptionedBeat } from '../../../state/story-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { isDrawnIn, rulesOf } from '../../../views/view-table';
 import { captionsOf, type Depth, withTrafficTotals } from './captions';

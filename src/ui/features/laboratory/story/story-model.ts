@@ -4,13 +4,13 @@ import { groupBy } from '../../../../base/collections';
 import type { LabTime } from '../../../../base/ids';
 import type { Beat } from '../../../../trace/story/beat';
 import type { RequestsView } from '../../../../trace/views/views';
-import type { StoryState } from '../../../state/story-store';
+import type { StoryView } from '../../../playback/playback';
 import type { Moment } from '../../../views/common/moment';
 import { withBriefDetection } from './captions';
 import { lineMark } from './line-mark';
 import { type StoryLine, storyLines } from './story-lines';
 
-type Story = Pick<StoryState, 'outline' | 'beats' | 'steps'>;
+type Story = Pick<StoryView, 'outline' | 'beats' | 'steps'>;
 
 export interface ShownLine extends StoryLine {
   /** The line lies after the playhead. */

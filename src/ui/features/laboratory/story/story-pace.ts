@@ -3,8 +3,8 @@
 import type { LabTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
+import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { readingMs } from '../../../playback/caption-time';
-import type { CaptionedBeat } from '../../../state/story-store';
 
 /** In a replay, a caption is read during at most this much lab time, which covers a round trip. */
 const READ_US = 30_000;

@@ -1,17 +1,17 @@
 // The bar above the stage while one request of the traffic is being watched.
+
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
 import { markTitle } from '../../../format/traffic-marks';
 import { useShows } from '../../../session/use-screen';
-import { useStoryStore } from '../../../state/story-store';
-import { showTab } from '../../../state/ui-store';
+import { showTab, useUiStore } from '../../../state/ui-store';
 import { Caption } from '../story/caption';
 import { Narration } from '../story/narration';
 import { replayWatched } from './watch-request';
 
 export function WatchBar() {
   const lab = useLab();
-  const mark = useStoryStore((story) => story.watched?.mark);
+  const mark = useUiStore((ui) => ui.watched?.mark);
   const hasPlayer = useShows('player'); // an embedded lesson has neither a caption nor a narrator
   if (mark === undefined) return null;
 

@@ -5,7 +5,6 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Beat } from '../../../../trace/story/beat';
 import type { TrafficMark } from '../../../../trace/views/views';
 import { playHistory } from '../../../playback/replay';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { storyTempo } from '../story/story-pace';
 
@@ -16,8 +15,8 @@ const TAIL_US = 1_000;
 export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void {
   const { viewPosition, selectedKey } = useUiStore.getState();
 
-  useStoryStore.setState({ watched: { mark, beats } });
   useUiStore.setState({
+    watched: { mark, beats },
     stage: 'ring',
     phoneTab: 'ring',
     selectedNode: undefined,
@@ -32,13 +31,13 @@ export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: reado
     unsubscribe();
 
     useUiStore.setState({ selectedKey, ...(isBack && { viewPosition }) });
-    useStoryStore.setState({ watched: undefined });
+    useUiStore.setState({ watched: undefined });
   });
 }
 
 /** Plays the watched request from its beginning, and stops at its end. */
 export function replayWatched(lab: ObservableLab): void {
-  const beats = useStoryStore.getState().watched?.beats ?? [];
+  const beats = useUiStore.getState().watched?.beats ?? [];
   const from = beats[0]?.at;
   if (from === undefined) return;
 

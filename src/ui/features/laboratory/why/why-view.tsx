@@ -10,7 +10,6 @@ import { GlossaryText } from '../../../components/glossary-text';
 import { useLab } from '../../../context/lab-context';
 import { useViewControls } from '../../../context/view-controls';
 import { useShows } from '../../../session/use-screen';
-import { useStoryStore } from '../../../state/story-store';
 import { type Question, useUiStore } from '../../../state/ui-store';
 import { ViewFrame } from '../../../views/common/view-frame';
 import { WhyRows } from '../../../views/why/why-rows';
@@ -36,8 +35,8 @@ export function WhyView({ question }: { readonly question: Question }) {
   const isVisiting = visitedAt !== undefined && visitedAt === selectedAt;
   useEffect(() => {
     if (isVisiting) return;
-    useStoryStore.setState({ isCaptionHidden: true });
-    return () => useStoryStore.setState({ isCaptionHidden: false });
+    useUiStore.setState({ isCaptionHidden: true });
+    return () => useUiStore.setState({ isCaptionHidden: false });
   }, [isVisiting]);
 
   const visit = (at: LabTime) => {

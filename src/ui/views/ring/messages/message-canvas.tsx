@@ -5,7 +5,7 @@ import type { MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { OnSlide, useScreen } from '../../../session/use-screen';
-import { useStoryStore } from '../../../state/story-store';
+import { type UiState, useUiStore } from '../../../state/ui-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
@@ -80,7 +80,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const keepsCopies = hasLabels && stepStart !== undefined && scene.highlights.includes('copies');
   const copies = keepsCopies ? copyFlows(view, followed, stepStart) : [];
 
-  const watched = useStoryStore((story) => story.watched);
+  const watched = useUiStore((ui) => ui.watched);
   // A lesson computes a step before it plays it, so the trace already has the get's response.
   const isLate = (flight: MessageView) => !shows.lateReads && isUnawaitedRead(flight, trace.latest());
   const isShown = ({ flight }: MessageSprite) =>
@@ -193,7 +193,7 @@ function shownWaits({ view, scene: { timed, beat } }: MessageCanvasProps): reado
 function isWanted(
   { id, type, from, to, request }: MessageView,
   { frame, network, scene }: MessageCanvasProps,
-  watched: ReturnType<typeof useStoryStore.getState>['watched'],
+  watched: UiState['watched'],
 ): boolean {
   const hasCard = (node: string) => network.nodes.some((card) => card.node === node);
   if (frame.mode === 'heat' && !(hasCard(from) && hasCard(to))) return false;

@@ -8,10 +8,10 @@ import { sidesOf } from '../../../../trace/facts/partition';
 import type { Beat } from '../../../../trace/story/beat';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
+import { useNarration } from '../../../context/use-narration';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { labOf, useRuns } from '../../../state/runs';
-import { shownCaption, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { hasOneTokenPerNode } from '../geometry/token-positions';
 import { showsRingChange } from './moving-arcs';
@@ -31,7 +31,7 @@ export function useShownBeat(): { readonly beat: Beat | undefined; readonly ring
   // The story is about the displayed run, not one that is compared with it.
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
   const hasDetails = useShows('ring-details');
-  const beat = useStoryStore((story) => (isShown && hasDetails ? shownCaption(story) : undefined));
+  const beat = useNarration((story) => (isShown && hasDetails ? story.caption : undefined));
   return { beat, ringBeat: useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined };
 }
 

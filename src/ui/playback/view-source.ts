@@ -10,10 +10,10 @@ import { classOf, severityOf } from '../../trace/events/event-class';
 import { isRoutine } from '../../trace/events/routine';
 import type { ClusterView } from '../../trace/views/views';
 import { frameClock } from '../browser/frame-clock';
+import { useUiStore, type ViewPosition } from '../state/ui-store';
+import { clampPosition, viewAt } from '../state/view-at';
 import { playableUntil } from './rerun-playback';
-import { useStoryStore } from './story-store';
-import { useUiStore, type ViewPosition } from './ui-store';
-import { clampPosition, viewAt } from './view-at';
+import { playbackOf } from './store';
 
 export interface ShownView {
   readonly view: ClusterView;
@@ -56,6 +56,11 @@ export class ViewSource {
     this.shown = this.takeSnapshot();
   }
 
+  /** The lab whose captions go with this view. */
+  get narratedLab(): ObservableLab {
+    return this.leader ?? this.lab;
+  }
+
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -76,8 +81,8 @@ export class ViewSource {
       useUiStore.subscribe((now, before) => {
         if (now.viewPosition !== before.viewPosition) this.refresh();
       }),
-      useStoryStore.subscribe(({ tempo, awaitsPicture }, before) => {
-        if (tempo !== before.tempo || awaitsPicture !== before.awaitsPicture) this.updateFrameClock();
+      playbackOf(this.narratedLab).store.subscribe(({ tempo, pictureWait }, before) => {
+        if (tempo !== before.tempo || pictureWait?.isHolding !== before.pictureWait?.isHolding) this.updateFrameClock();
       }),
     ];
     this.lastStatus = this.lab.status();
@@ -177,13 +182,13 @@ export class ViewSource {
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,
         now,
       });
-    } else if (useStoryStore.getState().awaitsPicture) {
+    } else if (playbackOf(this.lab).state.pictureWait?.isHolding) {
       frameClock.setSource({ motion: 'still', pace: 0, now: position.at });
     } else if (position.playing === true && position.stretch !== undefined) {
       const { to, tempo } = position.stretch;
       frameClock.setSource({ motion: 'past', pace: 1, now: to, from: position.at, tempo });
     } else if (position.playing === true) {
-      const tempo = isAutoSpeed(speed) ? useStoryStore.getState().tempo : undefined;
+      const tempo = isAutoSpeed(speed) ? playbackOf(this.lab).state.tempo : undefined;
       frameClock.setSource({
         motion: 'past',
         pace: replayPace(speed, this.shown.view),

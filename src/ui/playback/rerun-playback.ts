@@ -7,9 +7,9 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { SETTLED_AFTER_US } from '../../lab/browser-session/replay-progress';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { currentHash } from '../browser/address';
-import { replayProgressOf, useRuns } from './runs';
-import { useStoryStore } from './story-store';
-import { useUiStore } from './ui-store';
+import { replayProgressOf, useRuns } from '../state/runs';
+import { useUiStore } from '../state/ui-store';
+import { playbackOf } from './store';
 
 /** A recording shows its `title` until the playhead first moves, and its `summary` while the playhead is at its end. */
 type Replay = 'rerun' | 'title' | 'recording' | 'summary';
@@ -57,7 +57,7 @@ export function playableUntil(lab: ObservableLab): LabTime {
   const { now, speed } = lab.status();
   if (replayProgressOf(lab) === undefined) return now;
 
-  const captionedUntil = (useStoryStore.getState().beats.at(-1)?.at ?? 0) + SETTLED_AFTER_US;
+  const captionedUntil = (playbackOf(lab).state.story?.beats.at(-1)?.at ?? 0) + SETTLED_AFTER_US;
   const waitsForCaption = isAutoSpeed(speed) && throttleOf(lab)?.isWaiting !== true;
   return labTime(Math.min(now - SETTLED_AFTER_US, waitsForCaption ? captionedUntil : now));
 }
