@@ -1,5 +1,6 @@
 // Plays random lectures. The picture of each caption has what the caption names, and is the same live, after a jump and
 // from the saved run. What a model says about a moment, and each version's name, stay the same as the run goes on.
+
 import { assert, expect, it } from 'vitest';
 import { getOrInsert } from '../../base/collections';
 import { addTime, type LabTime, labTime, nodeId } from '../../base/ids';
@@ -19,8 +20,9 @@ import type { Beat } from '../../trace/story/beat';
 import type { ClusterView } from '../../trace/views/views';
 import { writeUntil } from '../../ui/actions/sample-data';
 import { nodesInView } from '../../ui/context/nodes';
+import { Narrator } from '../../ui/features/laboratory/story/narrator';
 import type { OpenView } from '../../ui/features/laboratory/story/open-view';
-import { StoryFeed } from '../../ui/features/laboratory/story/story-feed';
+import type { Recording } from '../../ui/features/laboratory/story/recorded-views';
 import { storyModel } from '../../ui/features/laboratory/story/story-model';
 import { follow } from '../../ui/playback/focus';
 import { type Focus, type Following, NO_CAPTION, NO_FOCUS } from '../../ui/playback/playback';
@@ -53,14 +55,17 @@ interface Page {
   readonly lab: ObservableLab;
   focus: Focus;
   readonly trace: TraceLog;
-  readonly feed: StoryFeed;
+  readonly narrator: Narrator;
+  /** Narrates other views than the open one. */
+  readonly onlooker: Narrator;
+  readonly recording: Recording | undefined;
   readonly compactions: CompactionLoader;
   /** Inspects the nodes as they were at `at`. The same query always gets the same data. */
   inspect<Q extends Query>(query: Q, at: LabTime): Promise<ResultOf<Q> | undefined>;
 }
 
 /** `inspections` holds the results so far. A replay of the same run can share them. */
-function openPage(lab: ObservableLab, inspections = new Map<string, unknown>()): Page {
+function openPage(lab: ObservableLab, inspections = new Map<string, unknown>(), recording?: Recording): Page {
   const replayTo = async (query: Query, at: LabTime) => {
     if (at === lab.now()) return (await lab.inspect(query)).result;
 
@@ -73,14 +78,15 @@ function openPage(lab: ObservableLab, inspections = new Map<string, unknown>()):
     >;
 
   const compactions = new CompactionLoader(lab.trace, { inspect, close: () => undefined });
-  return { lab, focus: NO_FOCUS, trace: lab.trace, inspect, compactions, feed: new StoryFeed(lab.trace, compactions) };
+  const options = { compactions, followsRequests: recording !== undefined };
+  const [narrator, onlooker] = [new Narrator(lab.trace, options), new Narrator(lab.trace, options)];
+  return { lab, focus: NO_FOCUS, trace: lab.trace, inspect, compactions, narrator, onlooker, recording };
 }
 
-async function captionsOf({ feed, compactions }: Page, key: string | undefined, open: OpenView) {
-  feed.catchUp(key, open);
-  feed.captions({ view: open.stage, node: open.node });
+async function captionsOf({ narrator, recording, compactions }: Page, key: string | undefined, open: OpenView) {
+  narrator.narrate({ key, open, recording });
   await compactions.loaded;
-  return feed.captions({ view: open.stage, node: open.node });
+  return narrator.narrate({ key, open, recording }).beats;
 }
 
 /** Lets playback follow the caption, in the live lab or after a jump to it. Returns the view and its input. */
@@ -104,7 +110,7 @@ function showCaption(
       outline: beats,
       length: trace.length,
       source: page,
-      subject: '',
+      framing: page,
       isWatched: false,
       views: { rulesOf, subjectOfCaption },
     },
@@ -151,8 +157,8 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
     };
   },
 
-  messages(moment, { feed }) {
-    const steps = feed.captions({ view: 'messages' }, 'every-step');
+  messages(moment, { onlooker, recording }) {
+    const { steps } = onlooker.narrate({ open: { stage: 'messages' }, recording });
     const { request, headline, sequence } = messagesModel(moment, { steps, isBrief: true });
     return {
       shows: [`key ${request?.key}`, request?.request],
@@ -224,11 +230,7 @@ async function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): 
 /** Returns what Story and a view say with the playhead at the caption. */
 async function statementsAt(page: Page, stage: Stage, shown: Shown) {
   const moment = momentOf(page, shown);
-  const story = {
-    beats: page.feed.captions({ view: 'ring' }),
-    steps: page.feed.captions({ view: 'ring' }, 'every-step'),
-  };
-  const { lines } = storyModel(moment, { ...story, outline: page.feed.outline(), isLive: false });
+  const { lines } = storyModel(moment, { ...page.onlooker.narrate(), isLive: false });
   const requests = lines.flatMap(({ request, isLater, faults = [] }) =>
     request === undefined || isLater ? [] : `${request.request} ${request.outcome} ${faults.map(({ text }) => text)}`,
   );
@@ -397,13 +399,10 @@ it.each(sweep({ whole: 20, sample: 2 }))(
 
     const run = parseRun(serialiseRun(await captureRun(lab, 'Lecture', { fromStart: true, views })));
     const saved = await replayWithHistory(run);
-    const page = openPage(saved, inspections);
-    const recorded = run.shown?.views ?? [];
-    page.feed.recording = { views: recorded, until: saved.now() };
-    page.feed.followsRequests = true;
+    const page = openPage(saved, inspections, { views: run.shown?.views ?? [], until: saved.now() });
     const captions = await captionsOf(page, undefined, { stage: 'ring' });
 
-    const recordedView = (caption: Beat) => page.feed.recordedView(caption);
+    const recordedView = (caption: Beat) => page.narrator.recordedView(page.recording, caption);
     const following = { choices: {}, followsKeys: true, isBranch: false, shared: {}, recordedView };
     const jumps: string[] = [];
     for (const caption of captions.filter(({ kind }) => kind !== 'view-opened')) {

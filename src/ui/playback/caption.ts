@@ -128,7 +128,7 @@ function carryOver({ caption, story: before, page }: Playback, now: Now): Captio
   if (story.beats === before.beats) return caption;
 
   const current = story.beats.find(({ id }) => id === caption.current?.id);
-  if (story.subject === before.subject) return { ...caption, current: current ?? caption.current };
+  if (story.framing === before.framing) return { ...caption, current: current ?? caption.current };
 
   // Beats that only the new view narrates, and that are already past, must not be narrated now.
   const known = new Set(before.beats.map(({ id }) => id));

@@ -239,8 +239,8 @@ export interface StoryView {
   readonly length: number;
   /** Beats keep their ids while this is the same object. */
   readonly source: object;
-  /** Changes with the view, its node and Every step, which decide the beats that get a caption. */
-  readonly subject: string;
+  /** The same object until the view, its node or Every step changes. They decide which beats get a caption. */
+  readonly framing: object;
   /** Whether these are the beats of one watched request of the traffic. */
   readonly isWatched: boolean;
   readonly views: ViewTable;

@@ -9,7 +9,7 @@ import type { DiagramPart } from '../../course/parts';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { writeUntil } from '../actions/sample-data';
 import type { ConfigInput } from '../context/page-context';
-import { StoryFeed } from '../features/laboratory/story/story-feed';
+import { Narrator } from '../features/laboratory/story/narrator';
 import { MainDiagram, useScreen } from '../session/use-screen';
 import { createLab, mount, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
@@ -268,9 +268,8 @@ describe('Storage', () => {
     await lab.runFor(1000);
 
     const loader = compactionsOf(lab);
-    const feed = new StoryFeed(lab.trace, loader);
-    feed.catchUp(undefined, { stage: 'storage' });
-    const captions = () => feed.captions({ view: 'storage', node });
+    const narrator = new Narrator(lab.trace, { compactions: loader });
+    const captions = () => narrator.narrate({ open: { stage: 'storage', node } }).beats;
     captions(); // starts to load the compaction's keys
     await loader.loaded;
 

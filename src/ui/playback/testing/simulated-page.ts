@@ -5,9 +5,8 @@ import { createInProcessExecutor } from '../../../lab/conductor-client/in-proces
 import { RingLab } from '../../../lab/facade/ring-lab';
 import { create } from '../../../lab/node-lab';
 import { currentNodes } from '../../context/nodes';
-import { StoryFeed } from '../../features/laboratory/story/story-feed';
+import { Narrator } from '../../features/laboratory/story/narrator';
 import type { Moment } from '../../views/common/moment';
-import { rulesOf, subjectOfCaption } from '../../views/view-table';
 import { modeOf } from '../clock';
 import { PlaybackRunner } from '../effects';
 import type { Input } from '../messages';
@@ -92,24 +91,11 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
     showError,
   });
 
-  const feed = new StoryFeed(lab.trace);
-  feed.announcesHints = true;
-  playback.setStory(() => {
-    feed.catchUp(choices.key);
-    const focus = { view: page.stage };
-    const captions = { beats: feed.captions(focus), steps: feed.captions(focus, 'every-step') };
-    const following = { choices, followsKeys: true, isBranch: false };
-    return {
-      ...captions,
-      outline: feed.outline(),
-      following,
-      length: lab.trace.length,
-      source: feed.story,
-      subject: page.stage,
-      isWatched: false,
-      views: { rulesOf, subjectOfCaption },
-    };
-  });
+  const narrator = new Narrator(lab.trace, { announcesHints: true });
+  playback.setStory(() => ({
+    ...narrator.narrate({ key: choices.key, open: { stage: page.stage } }),
+    following: { choices, followsKeys: true, isBranch: false },
+  }));
 
   const captions: { readonly kind: string; readonly atMs: number }[] = [];
   playback.store.subscribe(({ caption: { current } }, before) => {

@@ -12,7 +12,7 @@ import { storageNode } from '../../../selectors/subject';
 import type { UiState } from '../../../state/ui-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';
-import { StoryFeed } from '../story/story-feed';
+import { Narrator } from '../story/narrator';
 import { defaultSlides } from './default-slides';
 import { captionsIn, type Scene, scenesOf } from './scenes';
 import { planSlides, type Slide } from './slide-plan';
@@ -39,7 +39,7 @@ export interface PlannedPage {
 export async function planDeck(
   run: Run,
   lab: ObservableLab,
-  { selectedKey, selectedNode, showsEveryStep, showsDetails = false }: Partial<UiState>,
+  { selectedKey, selectedNode, showsEveryStep, showsDetails }: Partial<UiState>,
   compactions?: CompactionLoader,
 ): Promise<Deck> {
   const { views, stage: fixed = 'ring' } = run.shown ?? {};
@@ -48,19 +48,15 @@ export async function planDeck(
   const node = needsNode ? storageNode(cluster, { node: selectedNode, key: selectedKey }, false) : selectedNode;
   const until = endOfRun(run);
 
-  const feed = new StoryFeed(lab.trace, compactions);
-  feed.recording = views && { views, until };
-  feed.followsRequests = true;
-  feed.drawnUntil = until;
-  feed.hasDetails = showsDetails;
-  feed.catchUp(selectedKey, { stage: fixed, node });
-  feed.story.finish();
-  const captions = () => feed.captions({ view: fixed, node }, showsEveryStep ? 'every-step' : 'key-moments');
+  const recording = views && { views, until };
+  const narrator = new Narrator(lab.trace, { compactions, followsRequests: true, isComplete: true, drawnUntil: until });
+  const choice = { key: selectedKey, open: { stage: fixed, node }, recording, showsEveryStep, showsDetails };
+  const captions = () => narrator.narrate(choice).beats;
   if (captions().some(({ isLoading }) => isLoading)) await compactions?.loaded;
   const beats = captions().filter(({ at }) => at <= until);
 
   const viewOf = (beat: Beat) => {
-    const view = feed.recordedView(beat) ?? { stage: fixed, node };
+    const view = narrator.recordedView(recording, beat) ?? { stage: fixed, node };
     const stage = views && substituteStage(beat, view.stage, beats);
     return stage === undefined ? view : { stage };
   };
@@ -82,7 +78,7 @@ export async function planDeck(
     const subject = { ...named, ...subjectIn(lab.trace.copyAtIndex(caption.index), { key: named.key, caption }) };
 
     const needed = slide.kind === 'caption' ? figureNeededBy(caption) : undefined;
-    const kept = parseMechanism((feed.recordedView(caption) ?? run.shown)?.figure);
+    const kept = parseMechanism((narrator.recordedView(recording, caption) ?? run.shown)?.figure);
     // A slide is read on its own, so the trees of an earlier repair would seem to answer its sentence.
     const followed = figureOfCaption(caption, printed);
     return { ...page, subject, figure: needed ?? kept ?? (followed === 'merkle' ? 'ring' : followed) };

@@ -6,7 +6,7 @@ import type { Beat } from '../../../../trace/story/beat';
 import { captionText } from '../../../../trace/story/captioned-beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionsOf, withBriefDetection } from './captions';
-import { StoryFeed } from './story-feed';
+import { Narrator } from './narrator';
 
 async function narrate(act: (lab: ObservableLab) => Promise<unknown>) {
   const lab = await create({}, { seed: 1 });
@@ -323,23 +323,20 @@ it('captions a generated key only if it is selected, but still reports a lost wr
   await lab.heal();
   await lab.runFor(3000);
 
-  const feed = new StoryFeed(lab.trace);
-  feed.catchUp(undefined);
-  const texts = feed
-    .captions({ view: 'traffic' })
-    .map(({ text }) => text)
+  const narrator = new Narrator(lab.trace);
+  const inTraffic = (key?: string) => narrator.narrate({ key, open: { stage: 'traffic' } });
+  const texts = inTraffic()
+    .beats.map(({ text }) => text)
     .join(' ');
   expect(texts).not.toContain('load:');
   expect(texts).toContain('An acknowledged write of the traffic');
 
-  const stale = feed.captions({ view: 'traffic' }, 'every-step').find(({ kind }) => kind === 'traffic-stale');
-  feed.catchUp(stale?.key);
-  expect(feed.captions({ view: 'traffic' }).map(({ text }) => text)).toContain(stale?.text);
+  const stale = inTraffic().steps.find(({ kind }) => kind === 'traffic-stale');
+  expect(inTraffic(stale?.key).beats.map(({ text }) => text)).toContain(stale?.text);
 
   await lab.runFor(1000);
-  feed.catchUp(undefined);
-  expect(feed.captions({ view: 'traffic' }).map(({ kind }) => kind)).not.toContain('load-ended');
-  expect(feed.beats({ view: 'traffic' }).map(({ kind }) => kind)).toContain('load-ended');
+  expect(inTraffic().beats.map(({ kind }) => kind)).not.toContain('load-ended');
+  expect(inTraffic().outline.map(({ kind }) => kind)).toContain('load-ended');
   await lab.close();
 });
 

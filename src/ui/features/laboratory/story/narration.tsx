@@ -28,8 +28,9 @@ import { withoutHistoryEntry } from '../../../state/view-history';
 import { shownFormKey } from '../../../views/common/use-subject';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';
+import { Narrator } from './narrator';
 import { openView } from './open-view';
-import { StoryFeed } from './story-feed';
+import type { Recording } from './recorded-views';
 import { storyTempo } from './story-pace';
 
 const STORY_CHOICES = ['showsEveryStep', 'showsDetails', 'watched'] as const;
@@ -45,16 +46,19 @@ export function Narration() {
 
 function connect(lab: ObservableLab): () => void {
   const playback = playbackOf(lab);
-  const feed = new StoryFeed(lab.trace, compactionsOf(lab));
   const tick = () => playback.dispatch({ kind: 'Tick' });
 
   const { activity, fork, source } = shownRun(useRuns.getState()) ?? {};
   const shared = (activity ?? fork) === undefined ? source?.shown : undefined;
-  if (source !== undefined && shared?.views !== undefined && !overridden.has(lab))
-    feed.recording = { views: shared.views, until: endOfRun(source), reached: () => lab.now() };
-  feed.followsRequests = shared?.fromStart === true;
-  feed.announcesHints = true;
-  if (IS_EMBED && source !== undefined && shared !== undefined) feed.drawnUntil = endOfRun(source);
+  const until = source && shared && endOfRun(source);
+  const views = overridden.has(lab) ? undefined : shared?.views;
+  let recording = views && until !== undefined ? { views, until, reached: () => lab.now() } : undefined;
+  const narrator = new Narrator(lab.trace, {
+    compactions: compactionsOf(lab),
+    announcesHints: true,
+    followsRequests: shared?.fromStart === true,
+    drawnUntil: IS_EMBED ? until : undefined,
+  });
 
   // Opening a run goes on to restore its selection in the same task. That is no choice of the user.
   let hasStarted = false;
@@ -68,20 +72,20 @@ function connect(lab: ObservableLab): () => void {
     followsKeys: activity === undefined,
     isBranch: fork !== undefined,
     shared,
-    recordedView: (caption) => feed.recordedView(caption),
+    recordedView: (caption) => narrator.recordedView(recording, caption),
   });
   const changeView = (effect: ViewEffect): void => {
     if (effect.kind === 'OpenView')
       withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage, keptFigure: effect.keptFigure }));
     else {
       overridden.add(lab);
-      feed.recording = undefined;
+      recording = undefined;
     }
   };
 
   const stops = [
     () => clearTimeout(start),
-    playback.store.subscribe((now) => inspectAhead(lab, feed, now)),
+    playback.store.subscribe((now) => inspectAhead(lab, recording, now)),
     () => closePreparedInspector(lab),
     useUiStore.subscribe((now, before) => {
       const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
@@ -92,7 +96,7 @@ function connect(lab: ObservableLab): () => void {
     compactionsOf(lab).subscribe(tick),
   ];
   playback.setStory(() => {
-    const story = readStory(lab, feed);
+    const story = readStory(lab, narrator, recording);
     const following = follows() ? readFollowing() : undefined;
     return { ...story, following, timeReplay: (position) => timeReplay(lab, story.beats, position) };
   }, changeView);
@@ -116,48 +120,36 @@ const choicesIn = (ui: UiState): Choices => ({
   isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
 });
 
-function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
-  const { length } = lab.trace;
-  const views = { rulesOf, subjectOfCaption };
-  const { watched } = useUiStore.getState();
-  if (watched !== undefined)
-    return {
-      beats: watched.beats,
-      steps: watched.beats,
-      outline: watched.beats,
-      length,
-      source: watched,
-      subject: '',
-      isWatched: true,
-      views,
-    };
+function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording | undefined): StoryView {
+  const { selectedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched } = useUiStore.getState();
+  if (watched !== undefined) {
+    const { beats } = watched;
+    const lists = { beats, steps: beats, outline: beats, length: lab.trace.length };
+    return { ...lists, source: watched, framing: watched, isWatched: true, views: { rulesOf, subjectOfCaption } };
+  }
 
-  const { selectedKey, selectedNode, stage, showsEveryStep, showsDetails } = useUiStore.getState();
   const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
-  const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });
-  const selected = { node: selectedNode, key: selectedKey };
-  const focus = {
-    view: stage,
-    node: rulesOf(stage).pictureOf === 'node' ? storageNode(cluster(), selected, isLesson) : undefined,
-  };
+  let open = openView(lab);
+  if (isLesson && rulesOf(open.stage).pictureOf === 'node') {
+    const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
+    open = { ...open, node: storageNode(cluster, { node, key }, isLesson) };
+  }
 
-  feed.omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits ?? [];
-  feed.followsUser = !isLesson;
-  feed.hasDetails = showsDetails;
-  feed.catchUp(selectedKey, openView(lab));
-  const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
-  const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);
-  const subject = [stage, focus.node, showsEveryStep, showsDetails].join();
-  return { beats, steps, outline: feed.outline(), length, source: feed.story, subject, isWatched: false, views };
+  const omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits;
+  return narrator.narrate({ key, open, recording, isLesson, showsEveryStep, showsDetails, omits });
 }
 
 /** Prepares the next recorded view that inspects nodes. The open view first gets time to take what was prepared for it. */
-function inspectAhead(lab: ObservableLab, feed: StoryFeed, { page, caption, pictureWait }: Playback): void {
+function inspectAhead(
+  lab: ObservableLab,
+  recording: Recording | undefined,
+  { page, caption, pictureWait }: Playback,
+): void {
   const { current, shownAtMs } = caption;
   const isDrawn = pictureWait === undefined && performance.now() > shownAtMs + MIN_CAPTION_MS;
   if (!isReplaying(page.position) || current === undefined || !isDrawn) return;
 
-  const next = feed.recording?.views.find(({ at, stage }) => at > current.at && rulesOf(stage).inspects);
+  const next = recording?.views.find(({ at, stage }) => at > current.at && rulesOf(stage).inspects);
   if (next !== undefined && next.at <= lab.now() && next.stage !== page.stage) prepareInspector(lab, next.at);
 }
 

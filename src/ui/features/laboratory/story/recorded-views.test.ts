@@ -5,8 +5,8 @@ import { captureRun, parseRun, runToJson, serialiseRun, type ViewChange } from '
 import { writeUntil } from '../../../actions/sample-data';
 import { eventsBefore } from '../../../state/view-at';
 import { subjectOfCaption } from '../../../views/view-table';
+import { Narrator } from './narrator';
 import { viewOfBeat } from './recorded-views';
-import { StoryFeed } from './story-feed';
 
 async function openLecture() {
   const lab = await create({ nodes: 3 });
@@ -16,10 +16,8 @@ async function openLecture() {
     views.push({ stage, at: lab.now(), after: eventsBefore(trace, lab.now(), trace.length) });
 
   const moments = () => {
-    const feed = new StoryFeed(trace);
-    feed.recording = { views, until: labTime(lab.now() + 1) };
-    feed.catchUp(undefined);
-    const captions = feed.captions({ view: 'ring' });
+    const recording = { views, until: labTime(lab.now() + 1) };
+    const captions = new Narrator(trace).narrate({ recording }).beats;
     return captions.map(
       (each) =>
         `${viewOfBeat(views, each, trace)?.stage} ${each.kind} ${subjectOfCaption(each, captions, { stage: 'ring', isRecorded: true }).key}`,

@@ -1,5 +1,6 @@
 // The captions of a run whose views were recorded. Each part of the run is narrated as it was in the view that was open.
 
+import type { LabTime } from '../../../../base/ids';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ViewChange } from '../../../../lab/runs/run-file';
@@ -10,6 +11,14 @@ import { shortKey } from '../../../../trace/text/short-value';
 import type { Subject } from '../../../playback/playback';
 import { eventsBefore } from '../../../state/view-at';
 import { rulesOf } from '../../../views/view-table';
+
+/** The views that were open in a run, up to its end. */
+export interface Recording {
+  readonly views: readonly ViewChange[];
+  readonly until: LabTime;
+  /** How far the run has been replayed, if it may still be loading. */
+  readonly reached?: () => LabTime;
+}
 
 /** The captions of views in which nothing happened. */
 const INTRODUCTIONS: Readonly<Record<Stage, string | undefined>> = {
