@@ -192,27 +192,22 @@ test('a reload names the queued requests that it discards', async ({ page }) => 
   await expect(page.getByText('Never sent, because the page was reloaded: phone’s put of “Bob”.')).toBeVisible();
 });
 
-test('Undo names its fault, each queued Undo acts, and a write withdraws it', async ({ page }) => {
+test('Undo drops an action that is still queued, and does not wait for one that has begun', async ({ page }) => {
   await openPaused(page);
-  for (const node of ['n2', 'n5']) await runCommand(page, `Crash ${node}`);
-  await expect(button(page, 'Undo crash n5')).toBeVisible();
+  await runCommand(page, 'Crash n2');
   for (const name of ['phone', 'laptop']) {
     await clientTab(page, name).click();
     await button(client(page), 'Get').click();
   }
-  for (let i = 0; i < 2; i++) await button(page, 'Undo the last action').click();
-  await button(page, 'Play').click();
-  await expect(liveNodes(page)).toHaveCount(5);
 
-  await runCommand(page, 'Crash n2');
-  await expect(button(page, 'Undo crash n2')).toBeVisible();
+  await button(page, 'Undo laptop’s get').click();
+  await button(page, 'Undo the get of “cart:alice”').click();
   await showTab(page, 'Versions');
   await expect(button(page, 'Undo crash n2')).toHaveText('Undo');
-  await putByHand(page, 'cart:alice', 'typo');
-  await expect(button(page, 'Undo crash n2')).toBeHidden();
-  await runCommand(page, 'Undo last fault');
-  await expect(page.getByText('Undone: the put of “cart:alice”').first()).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(4);
+
+  await runFor(page, 500);
+  expect(await inPage(page, (lab) => lab.commandLog().map(({ command }) => command.kind))).toEqual(['Kill']);
 });
 
 test.describe(() => {

@@ -13,7 +13,6 @@ import {
   runCommand,
   toast,
   waitForWorkspace,
-  withPlayerOptions,
 } from './support/lab-page';
 import { expectOpenRuns, runsButton, showOpenRun } from './support/runs';
 import { asksBeforeClosing } from './support/stored-work';
@@ -132,12 +131,12 @@ test('a branch can be cancelled while it is being created', { tag: '@nightly' },
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
 
-async function undoTypo(page: Page): Promise<void> {
+/** Opens a branch of a cluster with one key, and writes nothing in it. */
+async function openBranch(page: Page): Promise<void> {
   await openQuiet(page);
   await putByHand(page, 'cart', 'old');
-  await putByHand(page, 'crat', 'typo');
-  await expect(operations(page).last()).toContainText(/crat.*ok/);
-  await page.getByRole('button', { name: /^Undo the put of/ }).click();
+  await expect(operations(page).last()).toContainText(/cart.*ok/);
+  await runCommand(page, 'Branch from here');
   await expectOpenRuns(page, 2);
 }
 
@@ -157,28 +156,8 @@ const commandsOf = (page: Page) =>
 test.describe(() => {
   test.use({ ownPage: true, simulated: true });
 
-  test('the branch of an Undo plays on, unless the user waits between actions', async ({ page }) => {
-    const putAndUndo = async (openRuns: number) => {
-      await putByHand(page, 'crat', 'typo');
-      await page.getByRole('button', { name: /^Undo the put of/ }).click();
-      await expectOpenRuns(page, openRuns);
-      await expect(operations(page)).toHaveCount(0);
-    };
-    await openQuiet(page);
-    await button(page, 'Play').click();
-    await putAndUndo(2);
-    await expect(button(page, 'Pause')).toBeVisible();
-
-    await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
-    await putAndUndo(3);
-    expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
-
-    await putByHand(page, 'cart', 'pen');
-    await expect(operations(page).last()).toContainText(/cart.*ok/);
-  });
-
-  test('a lesson returns to the branch of an Undo, even after a reload', async ({ page }) => {
-    await undoTypo(page);
+  test('a lesson returns to the branch in which the user worked, even after a reload', async ({ page }) => {
+    await openBranch(page);
     await page.goto('/#chapter=3/2');
     await expect(page.locator('.lesson-stage')).toBeVisible();
     await waitForWorkspace(page);
@@ -186,12 +165,11 @@ test.describe(() => {
     await expect(page.locator('.lesson-stage')).toBeVisible();
     await page.goto('/#cluster');
     await expect.poll(() => commandsOf(page)).toEqual(['cart']);
-    await expect(strip(page)).toBeHidden();
+    await expect(strip(page)).toBeVisible();
   });
 
-  test('work after an Undo outlives an experiment, its tab and a ×', async ({ page, context }) => {
-    await undoTypo(page);
-    await expect(strip(page)).toBeHidden();
+  test('work in a branch outlives an experiment, its tab and a ×', async ({ page, context }) => {
+    await openBranch(page);
     await expect(page.locator('[data-mechanism=ring]')).toContainText('cart belongs');
 
     await button(page, 'Course').click();
@@ -221,36 +199,24 @@ test.describe(() => {
     await expect(strip(page).getByRole('button', { name: /^Back to/ })).toHaveText(['Back to the answer']);
     await button(page, 'Back to the answer').click();
     await expect(page.getByRole('region', { name: 'Experiments' })).toBeVisible();
-    await expect(strip(page)).toBeHidden();
 
     await page.getByRole('radio', { name: 'Traffic' }).click();
     await inPage(page, (lab) => lab.kill('n1'));
     await expect.poll(() => savedRunTexts(page)).toContainEqual(expect.stringMatching(/"Kill".*"Kill"/s));
 
-    const reopen = async (from: Page): Promise<Page> => {
-      const next = await context.newPage();
-      await from.close();
-      await next.goto('/');
-      await expect(liveNodes(next)).toHaveCount(5);
-      return next;
-    };
-    const next = await reopen(page);
-    await button(next, 'Reopen the branch').click();
-    await expect(next.locator('[data-stage=traffic]')).toBeVisible();
-    expect(await commandsOf(next)).toEqual([...work, 'Kill']);
-    await expect(operations(next).last()).toContainText('stale');
-    await expect(strip(next)).toBeHidden();
-
-    // Once the user has gone back to their cluster, the branch is a saved run like any other.
-    await showOpenRun(next, 0);
-    const last = await reopen(next);
+    const last = await context.newPage();
+    await page.close();
+    await last.goto('/');
+    await expect(liveNodes(last)).toHaveCount(5);
     await runsButton(last).click();
-    await last.getByRole('menuitem', { name: /^My run \(continued\)/ }).click();
+    await last.getByRole('menuitem', { name: /^Branch after/ }).click();
     await expect(strip(last)).toContainText('Saved automatically');
-    await expect(button(last, 'Reopen the branch')).toBeHidden();
+    await expect(last.locator('[data-stage=traffic]')).toBeVisible();
+    await expect(operations(last).last()).toContainText('stale');
+
     await button(last, 'Close this run').click();
     await button(last, 'Reopen').click();
-    await expect(last.getByLabel('Name of this run')).toHaveValue('My run (continued)');
+    await expect(last.getByLabel('Name of this run')).toHaveValue(/^Branch after/);
     expect(await commandsOf(last)).toEqual([...work, 'Kill']);
   });
 

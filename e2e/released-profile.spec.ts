@@ -1,6 +1,6 @@
 // Browser profiles written by earlier releases open with all their data.
 
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -106,6 +106,19 @@ async function expectNodeToJoin(page: Page): Promise<void> {
   expect(members).toContain(added);
 }
 
+/** Asserts that a write can be undone on the workers, and that the data from before stays. */
+async function expectUndo(page: Page, oldKey = 'key:1'): Promise<void> {
+  const read = (key: string) => inPage(page, async (lab, given) => (await lab.get(given)).siblings, key);
+  await inPage(page, (lab) => lab.speed(2).then(() => lab.play()));
+  const before = await read(oldKey);
+  await inPage(page, (lab) => lab.put('typo', 1));
+
+  await page.getByRole('button', { name: 'Undo the put of “typo”' }).click();
+  await expect(page.getByText('Undone: the put of “typo”').first()).toBeVisible();
+  expect([await read('typo'), await read(oldKey), before?.length]).toEqual([[], before, 1]);
+  expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
+}
+
 test('a cluster saved by the first release keeps its data, can be shared, and can restart its dead node', async ({
   baseURL,
 }) => {
@@ -114,6 +127,7 @@ test('a cluster saved by the first release keeps its data, can be shared, and ca
     await expect(first.page.getByText('The history before the last reload could not be restored')).toBeVisible();
     await expectReleasedData(first.page);
     expect(await first.page.evaluate(() => localStorage.getItem('ringside/demo'))).toBeNull();
+    await expectUndo(first.page);
     await expectShared(first.page);
     await first.close();
 
@@ -275,6 +289,50 @@ for (const release of ['490dd679', 'bd2fd933', '10f0e110'])
       await close();
     });
   });
+
+test('the branch of an Undo from release 2d20365e is offered once more, and stays under Runs', async ({ baseURL }) => {
+  await withProfile('released/2d20365e/profile.tgz', async (profile) => {
+    const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+    const read = (key: string) =>
+      inPage(
+        page,
+        async (lab, given) => {
+          await Promise.all([lab.speed(2), lab.play()]);
+          return (await lab.get(given)).siblings;
+        },
+        key,
+      );
+    await expect(liveNodes(page)).toHaveCount(5);
+    expect(await read('door:2')).toEqual(['oops']);
+
+    await page.getByRole('button', { name: 'Reopen the branch' }).click();
+    await expectMatchingRun(page);
+    expect([await read('door:2'), await read('lamp:3')]).toEqual([['open'], ['on']]);
+    expect(await page.evaluate(() => localStorage.getItem('ringside.undo-branch'))).toBe('null');
+
+    await page.getByRole('button', { name: 'Back to my cluster' }).click();
+    await expectUndo(page, 'door:2');
+    await close();
+  });
+});
+
+// CI undoes a write in the oldest profile and in the newest.
+for (const release of readdirSync(fixturePath('released')))
+  if (existsSync(fixturePath(`released/${release}/profile.tgz`)))
+    test(`an Undo works in the profile of release ${release}`, { tag: '@nightly' }, async ({ baseURL }) => {
+      await withProfile(`released/${release}/profile.tgz`, async (profile) => {
+        const { page, close } = await openIn(
+          profile,
+          baseURL ?? '',
+          release === 'b12e556' ? ORIGIN : 'http://127.0.0.1:4173',
+        );
+        await expect(liveNodes(page).first()).toBeVisible();
+        // That student's cluster has no data.
+        if (release === '00dde93') await inPage(page, (lab) => lab.put('key:1', 1));
+        await expectUndo(page);
+        await close();
+      });
+    });
 
 test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,

@@ -27,7 +27,7 @@ const RESTARTED_VIEWS = ['Overview', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
 /** Each run has its own undo history, so this is compared before and after the reload. */
-const UNDO_OF_A_FAULT = 'button[title^=Undo]:not([title^="Undo the put"], [title^="Undo the delete"])';
+const UNDO = 'button[data-undo]';
 
 // Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
@@ -110,8 +110,7 @@ async function storyText(page: Page) {
   // A restart resets the count of a hint's delivery attempts.
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
   await viewText(page, 'Overview');
-  // A fault can still be undone after a reload. A branch from before a write is offered only until then.
-  const undo = await page.locator(UNDO_OF_A_FAULT).evaluateAll((all) => all.map((each) => each.getAttribute('title')));
+  const undo = await page.locator(UNDO).evaluateAll((all) => all.map((each) => each.getAttribute('title')));
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
   const story = beats.filter((beat) => !beat.includes('The page was reloaded')).slice(-5);
@@ -218,7 +217,7 @@ test('a reload returns to the displayed branch, with its name, its own commands 
     await expect(strip(page)).not.toContainText('diverged');
     expect(await inPage(page, (lab) => lab.traceHash())).toBe(hash);
   }
-  await runCommand(page, 'Undo last fault');
+  await runCommand(page, 'Undo the last action');
   await expect(toast(page).filter({ hasText: 'Undone: crash n2' })).toBeVisible();
 
   await waitForWorkspace(page);

@@ -4,6 +4,7 @@ import { chromium, type Page } from '@playwright/test';
 import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { checkGoalWithSeed } from '../src/course/grading/attempt';
 import { parseResultFile } from '../src/course/grading/result-file';
+import { prepareKill } from './support/killed-browser';
 import { inPage } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -85,7 +86,6 @@ test(
       chromium.launchPersistentContext(info.outputPath('profile'), { ...pageLaunchOptions(), baseURL: baseURL ?? '' });
     let context = await launch();
     try {
-      const session = await context.browser()?.newBrowserCDPSession();
       let page = await context.newPage();
       await page.goto('/#exercise=find-the-liar');
       await click(page, 'Tip 1');
@@ -95,12 +95,7 @@ test(
       });
       await expect(card(page)).toContainText('1 command ·');
       await solve(page);
-      const closed = context.waitForEvent('close');
-      const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
-      // Kill the storage service first; otherwise it would flush its data on noticing that the browser process has died.
-      for (const type of [/storage/i, /^browser$/])
-        for (const { id } of processes.filter((each) => type.test(each.type))) process.kill(id, 'SIGKILL');
-      await closed;
+      await (await prepareKill(context))();
 
       context = await launch();
       page = await context.newPage();

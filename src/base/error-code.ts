@@ -108,6 +108,7 @@ export type ErrorCode =
   | 'paused'
   | 'range-too-large'
   | 'reading-failed'
+  | 'replay-differs'
   | 'run-goes-on'
   | 'search-failed'
   | 'still-joining'

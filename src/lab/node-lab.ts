@@ -59,7 +59,7 @@ const openReplay = ({ settings, seed, commands, sessions }: Run, withHistory = f
 const openInProcessLab = (options: OpenOptions): Promise<RingLab> =>
   RingLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>
     ConductorService.open(given, feed, {
-      executorFor: (_cluster, _name, diskOf) => createInProcessExecutor(diskOf),
+      executorFor: (_cluster, _name, replay) => createInProcessExecutor(replay),
       clock: realClock,
     }),
   );

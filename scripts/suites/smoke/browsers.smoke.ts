@@ -158,6 +158,27 @@ async function reloadAfterStep(): Promise<void> {
   await expect.poll(() => page.evaluate((lab) => lab.events({ from: 0, kind: 'RequestAnswered' }).length)).toBe(1);
 }
 
+async function undo(): Promise<void> {
+  const read = async (lab: Lab) => {
+    await Promise.all([lab.speed(2), lab.play()]);
+    return Promise.all(['kept', 'typo', 'later'].map(async (key) => (await lab.get(key)).siblings));
+  };
+  await createCluster({ nodes: 3 });
+  await page.evaluate(async (lab) => {
+    for (const key of ['kept', 'typo']) await lab.put(key, 1);
+  });
+
+  await tap('[data-undo][aria-label*=typo]');
+  await waitFor('[data-undo][aria-label*=kept]');
+  expect(await page.evaluate(async (lab) => [(await lab.put('later', 2)).outcome, lab.executor])).toEqual([
+    'ok',
+    'workers',
+  ]);
+  await page.load();
+  await waitForNode('n1', 'live');
+  expect(await page.evaluate(read)).toEqual([[1], [], [2]]);
+}
+
 async function stackOverflow(): Promise<void> {
   const mergeFunction = `(base, s) => {
     const recurse = () => recurse();
@@ -318,6 +339,7 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   );
   it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
   outsideChromium('keeps a response that was reached by stepping across a reload', reloadAfterStep);
+  outsideChromium('undoes a write on its workers, for good', undo);
   outsideChromium('previews a function typed into the merge editor, and keeps it without localStorage', mergeEditor);
   outsideChromium('replays a link from an earlier release to its recorded trace hash', releasedLink);
   outsideChromium('compares designs with the same figures as Node, and opens one in Traffic', comparison);

@@ -1,15 +1,18 @@
 // The interface between the lab and the conductor, which runs the simulation in the same thread or in a worker.
 // Arguments are plain data and results are promises.
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { LabTime, RequestId } from '../../base/ids';
 import type { MaybePromise } from '../../base/maybe-promise';
 import type { Disk } from '../../storage/disk/disk';
 import type { WallClock } from '../wall-clock';
-import type { Executor } from '../wire/executor';
+import type { Executor, ReplayOptions } from '../wire/executor';
 import type { TimedReply } from '../wire/grant';
+import type { Handover, NodeDiskCopy, StoredDisks } from '../wire/handover';
 import type { LabEvent } from '../wire/lab-event';
 import type { LoggedCommand } from './commands/command';
 import type { ClusterSnapshot } from './journal/cluster-snapshot';
 import type { Cluster } from './journal/journal';
+import type { LoggedSession } from './journal/journal-pages';
+import type { JournalVersion } from './journal/pending-disks';
 import type { ReplaySession } from './replay/replay-sessions';
 import type { Speed } from './scheduling/pacer';
 
@@ -32,6 +35,32 @@ export interface OpenOptions {
   readonly withHistory?: boolean;
   /** Events to buffer before hashing and projecting them. The default is small, so that this never blocks the page. */
   readonly traceBacklog?: number;
+  /** Opens a replay of the stored cluster, which replaces it after `prepareRewind` and `commitRewind`. */
+  readonly rewind?: Rewind;
+}
+
+/** Copies of the disks at the start of a session. With them, a rewind need not replay the sessions before it. */
+export interface SessionDisks {
+  readonly session: number;
+  readonly disks: readonly NodeDiskCopy[];
+}
+
+/** What a stored cluster's earlier states can be rebuilt from. */
+export interface RewindSource {
+  readonly sessions: readonly LoggedSession[];
+  /** Undefined in the first session, and if the disks were too large. */
+  readonly startDisks: SessionDisks | undefined;
+  /** For each command of the last session, the beginning of the trace hash just before it. */
+  readonly hashes: readonly string[];
+}
+
+/** The state that `sessions` reach at `until`, including the commands of that instant. */
+export interface Rewind extends Omit<RewindSource, 'hashes'> {
+  readonly until: LabTime;
+  /** What the trace hash must then begin with, if that is known. */
+  readonly hash: string | undefined;
+  /** The rewind is rejected if the journal is no longer this one. */
+  readonly replaces: JournalVersion;
 }
 
 /** A cluster saved before the journal existed. Its snapshot may be older than its disks. */
@@ -58,9 +87,16 @@ export interface OpenedSession {
   readonly unreadable: string | undefined;
 }
 
+export interface StoragePorts {
+  readonly disksOf: (name: string) => StoredDisks;
+  readonly handoverTo: (name: string) => Handover;
+}
+
 export interface ConductorPorts {
-  /** Creates the executor that runs the nodes. `diskOf` supplies the initial memory disks of in-process nodes. */
-  readonly executorFor: (cluster: Cluster, name: string, diskOf?: (node: NodeId) => Disk) => MaybePromise<Executor>;
+  /** Creates the executor that runs the nodes. Only an in-process one takes the options. */
+  readonly executorFor: (cluster: Cluster, name: string, options?: ReplayOptions) => MaybePromise<Executor>;
+  /** Omitted in environments that never rewind a cluster. */
+  readonly nodeStorage?: StoragePorts;
   /** Returns the disk for a cluster's journal. Omitted in environments that never resume a cluster. */
   readonly journalDisk?: (name: string) => Disk;
   /** Returns the browser's remaining storage quota. If omitted, space is unlimited. */

@@ -1,6 +1,7 @@
 // The conductor is the simulation's control API. ClusterRun decides what happens, and Driver decides when the clock
 // advances. All arguments and results are plain data, so that the conductor can run in a worker.
 
+import { assert } from '../../base/assert';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Inspected, Query } from '../wire/inspection';
@@ -12,12 +13,16 @@ import type {
   OpenedSession,
   OpenOptions,
   RequestStage,
+  RewindSource,
+  SessionDisks,
   WakeConditions,
 } from './conductor-api';
 import { loadDiskImageModule } from './disk-images/lazy-disk-image';
 import { Driver } from './driver';
+import { MAX_LOG_BYTES } from './journal/journal';
 import { openSession } from './open-session';
 import type { ReplaySession } from './replay/replay-sessions';
+import type { Rewinder } from './rewind';
 import { ClusterRun } from './run/cluster-run';
 import type { Goal } from './scheduling/goals';
 import type { Narration } from './scheduling/narrated-pace';
@@ -30,6 +35,9 @@ const STUCK_AFTER_US = 3_600_000_000;
 export class Conductor {
   readonly #ports: ConductorPorts;
   #opened: Driver | undefined;
+  #startDisks: SessionDisks | undefined;
+  /** Set until a rewind is committed. */
+  #rewinder: Rewinder | undefined;
 
   constructor(ports: ConductorPorts) {
     this.#ports = ports;
@@ -39,11 +47,14 @@ export class Conductor {
   async open(options: OpenOptions, listeners: ConductorListeners): Promise<OpenedSession> {
     if (this.#opened !== undefined) throw new LabError('already-open', 'This conductor is already running a cluster.');
     const onHistory = options.withHistory === true ? listeners.history : undefined;
-    const { opened, run, executor } = await openSession(options, this.#ports, onHistory);
+    this.#rewinder = options.rewind && new (await import('./rewind')).Rewinder(options, options.rewind, this.#ports);
+    const setup = this.#rewinder?.open() ?? openSession(options, this.#ports, onHistory);
+    const { opened, run, executor, startDisks } = await setup;
+    this.#startDisks = startDisks;
+
     const { clock, stallAfterMs = DEFAULT_STALL_MS } = this.#ports;
     this.#opened = new Driver({
       run: new ClusterRun({ ...run, traceBacklog: options.traceBacklog }, executor, options.log),
-      executor,
       listeners,
       clock,
       stallAfterMs,
@@ -168,10 +179,10 @@ export class Conductor {
    * Exports a node's durable data as a zipped LevelDB directory, even if the node is down. Rejects if it is unreadable.
    */
   async exportDisk(node: NodeId): Promise<Uint8Array> {
-    const { run, executor } = this.#driver;
+    const { run } = this.#driver;
     const files = await this.#readBetweenWindows(async () => {
       run.checkNode(node);
-      return executor.exportDisk(node);
+      return run.executor.exportDisk(node);
     });
     const { packDisk } = await loadDiskImageModule();
     return packDisk(files);
@@ -204,6 +215,27 @@ export class Conductor {
   /** Returns the saved log of every session (page load), or undefined if it is incomplete or exceeds `maxBytes`. */
   async sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined> {
     return this.#driver.run.readLoggedSessions(maxBytes);
+  }
+
+  /** Returns undefined if the log is incomplete. Throws a LabError with the reason if none could be started. */
+  async rewindSource(): Promise<RewindSource | undefined> {
+    const { run } = this.#driver;
+    const sessions = await run.readLoggedSessions(MAX_LOG_BYTES);
+    return sessions && { sessions, startDisks: this.#startDisks, hashes: run.hashesBeforeCommands };
+  }
+
+  /** Replays the rewind that the conductor was opened with. If this rejects, the stored cluster is unchanged. */
+  async prepareRewind(): Promise<void> {
+    assert(this.#rewinder !== undefined, 'the conductor must have been opened with a rewind');
+    await this.#rewinder.prepare(this.#driver);
+  }
+
+  /** Replaces the stored cluster. If this rejects, the lab has failed, and storage has the old state or the new one. */
+  async commitRewind(): Promise<void> {
+    const rewinder = this.#rewinder;
+    assert(rewinder !== undefined, 'the conductor must have been opened with a rewind');
+    this.#rewinder = undefined;
+    await this.#driver.runBetweenWindows(() => rewinder.commit(this.#driver.run));
   }
 
   /** Stops every node. Pending calls are rejected with LabError `closed`. */

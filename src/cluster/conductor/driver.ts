@@ -6,7 +6,6 @@ import { LabError } from '../../base/lab-error';
 import { isPromise, type MaybePromise } from '../../base/maybe-promise';
 import type { WallClock } from '../wall-clock';
 import { isAutoSpeed } from '../wire/auto-speed';
-import type { Executor } from '../wire/executor';
 import type { ConductorListeners, ConductorState } from './conductor-api';
 import { LabHealth, toLabError } from './lab-health';
 import type { ClusterRun } from './run/cluster-run';
@@ -33,7 +32,6 @@ const JOURNAL_CLOSE_TIMEOUT_MS = 3000;
 
 export interface DriverPorts {
   readonly run: ClusterRun;
-  readonly executor: Executor;
   readonly listeners: ConductorListeners;
   readonly clock: WallClock;
   readonly stallAfterMs: number;
@@ -41,7 +39,6 @@ export interface DriverPorts {
 
 export class Driver {
   readonly run: ClusterRun;
-  readonly executor: Executor;
   readonly #ports: DriverPorts;
   readonly #health: LabHealth;
   readonly #calls = new PendingCalls();
@@ -60,9 +57,8 @@ export class Driver {
   #wake: () => void = () => {};
 
   constructor(ports: DriverPorts) {
-    const { run, executor, clock, stallAfterMs } = ports;
+    const { run, clock, stallAfterMs } = ports;
     this.run = run;
-    this.executor = executor;
     this.#ports = ports;
     this.#pacer = new Pacer(clock.nowMs());
     const onStall = (): void => void this.#reportState();
@@ -270,7 +266,7 @@ export class Driver {
     this.#calls.rejectAll(error);
     this.#goals.rejectAll(error);
     this.#wake();
-    await this.executor.close();
+    await this.run.executor.close();
     await this.#closeJournal(phase === 'closed');
     await this.#reportState();
   }

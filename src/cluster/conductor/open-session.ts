@@ -7,10 +7,18 @@ import { type MaybePromise, runSteps } from '../../base/maybe-promise';
 import type { Disk, DiskSession } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
 import type { DiskSummary, Executor } from '../wire/executor';
-import type { ConductorListeners, ConductorPorts, OpenedSession, OpenOptions, ResumeOptions } from './conductor-api';
+import { MAX_DISK_COPY_BYTES, type StoredDisks } from '../wire/handover';
+import type {
+  ConductorListeners,
+  ConductorPorts,
+  OpenedSession,
+  OpenOptions,
+  ResumeOptions,
+  SessionDisks,
+} from './conductor-api';
 import type { ClusterSnapshot } from './journal/cluster-snapshot';
 import type { InitialDisk } from './journal/initial-disks';
-import { type Cluster, type ClusterPage, Journal, type JournalHead } from './journal/journal';
+import { type Cluster, type ClusterPage, Journal, type JournalHead, PENDING_DISKS_KEY } from './journal/journal';
 import { hasCompleteLog, INITIAL_HEAD, readJournalRecords, removeLog, resetJournal } from './journal/journal-pages';
 import type { JournalPages } from './journal/parse-journal';
 import { defaultSnapshot, inferSettings, reconcileSnapshot } from './journal/resume';
@@ -22,6 +30,7 @@ export interface SessionSetup {
   readonly opened: OpenedSession;
   readonly run: RunOptions;
   readonly executor: Executor;
+  readonly startDisks?: SessionDisks | undefined;
 }
 
 /** The journal's open disk, and a factory for the executor that owns the nodes' disks. */
@@ -30,6 +39,7 @@ interface JournalStorage {
   readonly session: DiskSession;
   readonly executorFor: (cluster: Cluster) => MaybePromise<Executor>;
   readonly freeBytes: ConductorPorts['freeBytes'];
+  readonly storedDisks: StoredDisks | undefined;
 }
 
 /** Rejects with a LabError if storage fails. */
@@ -48,7 +58,13 @@ export async function openSession(
   const isNeeded = resume !== undefined || cluster.executor === 'workers';
   const session = isNeeded ? await disk?.open() : await openIfPossible(disk);
   if (disk === undefined || session === undefined) return inMemorySession(first, await executorFor(first));
-  const storage = { disk, session, executorFor, freeBytes: ports.freeBytes };
+  const storage = {
+    disk,
+    session,
+    executorFor,
+    freeBytes: ports.freeBytes,
+    storedDisks: ports.nodeStorage?.disksOf(name),
+  };
   return resume === undefined
     ? createCluster(storage, first)
     : resumeCluster(storage, first, resume, Math.floor(nowMs / 1000));
@@ -63,7 +79,7 @@ async function openReplay(
   onHistory: ConductorListeners['history'],
 ): Promise<SessionSetup> {
   const { replayEarlierSessions } = await import('./replay/replay-sessions');
-  const executorFor: SessionReplayPorts['executorFor'] = (diskOf) => ports.executorFor(cluster, name, diskOf);
+  const executorFor: SessionReplayPorts['executorFor'] = (replay) => ports.executorFor(cluster, name, replay);
   const { session = 1, standing } = sessions.at(-1) ?? {};
   const opened = { cluster, created: ports.clock.epochMs(), session, unreadable: undefined };
   const events: SessionReplayPorts['events'] = (_session, batch) => onHistory?.(batch, opened);
@@ -71,7 +87,7 @@ async function openReplay(
   return {
     opened,
     run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing },
-    executor: await executorFor((node) => disks.get(node) ?? memoryDisk()),
+    executor: await executorFor({ diskOf: (node) => disks.get(node) ?? memoryDisk() }),
   };
 }
 
@@ -125,6 +141,7 @@ async function resumeCluster(
   const executor = await storage.executorFor(first);
   if (pages?.standing !== undefined) {
     const { now, standing: saved } = pages;
+    await finishInterruptedRewind(storage, first.created, saved.session);
     const isLogComplete = runSteps(hasCompleteLog(storage.session, now, saved.session));
     const [disks, hasLog] = await Promise.all([executor.disks(), isLogComplete]);
     const at = Math.max(saved.at, seen?.created === first.created ? seen.at : 0);
@@ -141,6 +158,14 @@ async function resumeCluster(
   const standing = reconcileSnapshot(settings, saved, disks, fallbackIncarnation);
   const journal = { first: { ...first, settings }, now: INITIAL_HEAD, hasLog: false };
   return continueCluster(storage, { ...journal, standing, disks, executor, unreadable });
+}
+
+async function finishInterruptedRewind(storage: JournalStorage, created: number, session: number): Promise<void> {
+  const { session: journal, storedDisks } = storage;
+  if (storedDisks === undefined || !(await journal.readMeta(PENDING_DISKS_KEY))?.length) return;
+
+  const { applyPendingDisks } = await import('./journal/pending-disks');
+  await applyPendingDisks(journal, { created, session }, storedDisks);
 }
 
 /** The disks are copied into the replay log only if this multiple of their size is free, so the nodes keep room. */
@@ -166,10 +191,13 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
     : await startLogFromDiskCopies(storage, recovered);
   const journal = new Journal(first, now, new RetryingWriter(storage.disk, storage.session), refusal);
   journal.logSessionStart({ session, standing, disks });
+  // A disk error is reported when its node starts.
+  const copies = await storage.storedDisks?.copyAll(MAX_DISK_COPY_BYTES).catch(() => undefined);
   return {
     opened: { cluster, created, session, unreadable },
     run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing, journal },
     executor,
+    startDisks: copies && { session, disks: copies },
   };
 }
 

@@ -7,8 +7,8 @@ import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-
 import { reportLabTime } from '../../base/time-meter';
 import type { Settings } from '../../protocol/settings';
 import type { Disk, FileStore } from '../../storage/disk/disk';
-import { memoryDisk } from '../../storage/disk/memory-disk';
-import { copyDisk, type DiskCopy } from '../../storage/import-export/disk-copy';
+import { type CopyableDisk, copyableDisk, memoryDisk } from '../../storage/disk/memory-disk';
+import { copyDisk, type DiskCopy, wholeCopyOf } from '../../storage/import-export/disk-copy';
 import { type ExportedFile, exportFiles } from '../../storage/import-export/export-files';
 import { replaceFiles } from '../../storage/import-export/import-files';
 import { quarantineDisk, withQuarantinedFiles } from '../../storage/import-export/quarantine';
@@ -17,25 +17,24 @@ import { inspectStoppedNode } from '../node/inspect-node';
 import { openNodeEngine } from '../node/node-engine';
 import { type HostPorts, NodeHost } from '../node/node-host';
 import { readDiskSummary } from '../node/read-disk-summary';
-import type { DiskSummary, Executor } from '../wire/executor';
+import type { DiskSummary, Executor, ReplayOptions } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
 
-export interface InProcessOptions {
+export interface InProcessOptions extends ReplayOptions {
   readonly boot: HostPorts['boot'];
-  /** Creates a node's disk, which survives restarts of the node. */
-  readonly diskOf?: (node: NodeId) => Disk;
 }
 
 export class InProcessExecutor implements Executor {
   readonly #options: InProcessOptions;
   readonly #disks = new Map<NodeId, Disk>();
-  readonly #quarantined = new Map<NodeId, Disk>();
+  readonly #quarantined: Map<NodeId, CopyableDisk>;
   /** The running nodes. */
   readonly #hosts = new Map<NodeId, NodeHost>();
 
   constructor(options: InProcessOptions) {
     this.#options = options;
+    this.#quarantined = options.quarantined ?? new Map();
   }
 
   disks(): MaybePromise<readonly DiskSummary[]> {
@@ -65,10 +64,12 @@ export class InProcessExecutor implements Executor {
   }
 
   run(node: NodeId, grant: Grant): MaybePromise<HostReport> {
+    this.#options.onInput?.(node, { kind: 'Run', grant });
     return this.#hostOf(node).run(grant);
   }
 
   kill(node: NodeId): void {
+    this.#options.onInput?.(node, { kind: 'Kill' });
     this.#hosts.delete(node);
   }
 
@@ -89,7 +90,7 @@ export class InProcessExecutor implements Executor {
   }
 
   *#quarantine(node: NodeId): Steps<readonly ExportedFile[]> {
-    const quarantined = memoryDisk();
+    const quarantined = copyableDisk();
     const files = yield* quarantineDisk(this.#diskOf(node), quarantined);
     this.#quarantined.set(node, quarantined);
     return files;
@@ -137,10 +138,13 @@ export class InProcessExecutor implements Executor {
 
   #createHost(spec: StartSpec): NodeHost {
     const disk = this.#diskOf(spec.node);
+    this.#options.onInput?.(spec.node, { kind: 'Start', spec, disk: wholeCopyOf(disk) });
     return new NodeHost(spec, {
       boot: this.#options.boot,
       openEngine: (onEvent, tracesReads) => openNodeEngine(disk, spec.settings, onEvent, tracesReads),
-      post: (batch) => this.#hosts.get(batch.to)?.receive(batch),
+      post: (batch) => {
+        if (this.#hosts.get(batch.to)?.receive(batch)) this.#options.onInput?.(batch.to, { kind: 'Batch', batch });
+      },
     });
   }
 

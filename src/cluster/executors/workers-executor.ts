@@ -1,23 +1,22 @@
 // Runs each node in its own Web Worker, with BroadcastChannel as the network and IndexedDB as the disk. The executor
 // runs in the conductor's worker, so the node workers are nested.
 import { assert } from '../../base/assert';
-import { type NodeId, nodeId } from '../../base/ids';
+import type { NodeId } from '../../base/ids';
 import { LabError, thrownReason } from '../../base/lab-error';
 import { runSteps } from '../../base/maybe-promise';
 import type { Settings } from '../../protocol/settings';
-import type { Disk, FileStore } from '../../storage/disk/disk';
+import type { FileStore } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
 import { copyDisk, type DiskCopy } from '../../storage/import-export/disk-copy';
 import { type ExportedFile, exportFiles } from '../../storage/import-export/export-files';
 import { replaceFiles } from '../../storage/import-export/import-files';
-import { QUARANTINE_FOLDER, quarantineDisk, withQuarantinedFiles } from '../../storage/import-export/quarantine';
-import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
-import { listDatabases } from '../../storage/indexeddb/list-databases';
+import { quarantineDisk, withQuarantinedFiles } from '../../storage/import-export/quarantine';
 import type { WallClock } from '../wall-clock';
 import type { DiskSummary, Executor } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
-import { channelNamesOf, isHello, nodeResourceName } from '../wire/worker-messages';
+import { channelNamesOf, isHello } from '../wire/worker-messages';
+import { NodeDatabases } from './node-databases';
 import { NodeWorker } from './node-worker';
 import type { SpareWorkers } from './spare-workers';
 
@@ -33,11 +32,13 @@ export interface WorkersOptions {
 
 export class WorkersExecutor implements Executor {
   readonly #options: WorkersOptions;
+  readonly #databases: NodeDatabases;
   /** The running nodes. */
   readonly #workers = new Map<NodeId, NodeWorker>();
 
   constructor(options: WorkersOptions) {
     this.#options = options;
+    this.#databases = new NodeDatabases(options.lab, options.clock);
   }
 
   async disks(): Promise<readonly DiskSummary[]> {
@@ -45,7 +46,7 @@ export class WorkersExecutor implements Executor {
     if (nodes.length === 0) return [];
     const { readDiskSummary, emptyDiskSummary } = await import('../node/read-disk-summary');
     const readSummary = async (node: NodeId): Promise<DiskSummary> =>
-      runSteps(readDiskSummary(node, this.#diskOf(node)));
+      runSteps(readDiskSummary(node, this.#databases.diskOf(node)));
     // Treat a disk that does not open as empty. The error is reported when its node starts.
     return Promise.all(nodes.map((node) => readSummary(node).catch(() => emptyDiskSummary(node))));
   }
@@ -57,6 +58,13 @@ export class WorkersExecutor implements Executor {
   async start(specs: readonly StartSpec[]): Promise<readonly StartReport[]> {
     const failures = await Promise.all(specs.map((spec) => this.#startListening(spec)));
     return Promise.all(specs.map((spec, i) => this.#start(spec, failures[i])));
+  }
+
+  /** Adds a running node whose worker has followed a replay. */
+  async adopt(spec: StartSpec, worker: NodeWorker): Promise<void> {
+    const failure = await this.#startListening(spec, worker);
+    if (failure !== undefined) throw failure;
+    await worker.request({ kind: 'TakeOver', lab: this.#options.lab }, 'TookOver');
   }
 
   async run(node: NodeId, grant: Grant): Promise<HostReport> {
@@ -73,31 +81,29 @@ export class WorkersExecutor implements Executor {
 
   async wipe(node: NodeId): Promise<void> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is wiped`);
-    await this.#diskAt(this.#quarantineName(node)).destroy(); // first, so a failure spares the main disk
-    await this.#diskOf(node).destroy();
+    await this.#databases.diskOf(node, true).destroy(); // first, so a failure spares the main disk
+    await this.#databases.diskOf(node).destroy();
   }
 
   async flipBit(node: NodeId, store: FileStore, number: number): Promise<string | undefined> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is corrupted`);
     const { flipBitOnDisk } = await import('../../storage/tools/flip-bit');
-    return runSteps(flipBitOnDisk(this.#diskOf(node), store, number));
+    return runSteps(flipBitOnDisk(this.#databases.diskOf(node), store, number));
   }
 
   async quarantine(node: NodeId): Promise<readonly ExportedFile[]> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is quarantined`);
-    return runSteps(quarantineDisk(this.#diskOf(node), this.#diskAt(this.#quarantineName(node))));
+    return runSteps(quarantineDisk(this.#databases.diskOf(node), this.#databases.diskOf(node, true)));
   }
 
   async exportDisk(node: NodeId): Promise<readonly ExportedFile[]> {
     const worker = this.#workers.get(node);
     const files =
       worker === undefined
-        ? await exportFiles(this.#diskOf(node))
+        ? await exportFiles(this.#databases.diskOf(node))
         : (await worker.request({ kind: 'Export' }, 'Exported')).files;
-    const name = this.#quarantineName(node);
-    // Opening a missing database would create it, so check first.
-    const exists = (await listDatabases(name)).length > 0;
-    return runSteps(withQuarantinedFiles(files, exists ? this.#diskAt(name) : undefined));
+    const quarantined = (await this.#databases.has(node, true)) ? this.#databases.diskOf(node, true) : undefined;
+    return runSteps(withQuarantinedFiles(files, quarantined));
   }
 
   async inspect<Q extends NodeQuery>(node: NodeId, settings: Settings, query: Q): Promise<NodeResultOf<Q>> {
@@ -105,20 +111,18 @@ export class WorkersExecutor implements Executor {
     if (worker !== undefined)
       return (await worker.request({ kind: 'Inspect', query }, 'Inspected')).result as NodeResultOf<Q>;
     const { inspectStoppedNode } = await import('../node/inspect-node');
-    // Opening a missing database would create it, so use an empty memory disk instead.
-    const name = nodeResourceName(this.#options.lab, node);
-    const disk = (await listDatabases(name)).includes(name) ? this.#diskAt(name) : memoryDisk();
+    const disk = (await this.#databases.has(node)) ? this.#databases.diskOf(node) : memoryDisk();
     return runSteps(inspectStoppedNode(node, settings, disk, query));
   }
 
   async copyDisk(node: NodeId, maxBytes: number): Promise<DiskCopy | undefined> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is copied`);
-    return runSteps(copyDisk(this.#diskOf(node), maxBytes));
+    return runSteps(copyDisk(this.#databases.diskOf(node), maxBytes));
   }
 
   async importDisk(node: NodeId, files: readonly ExportedFile[]): Promise<void> {
     assert(!this.#workers.has(node), `${node} must be stopped before its disk is replaced`);
-    await runSteps(replaceFiles(this.#diskOf(node), files));
+    await runSteps(replaceFiles(this.#databases.diskOf(node), files));
   }
 
   close(): void {
@@ -126,32 +130,16 @@ export class WorkersExecutor implements Executor {
     this.#workers.clear();
   }
 
-  // Returns the disk of a stopped node. A disk error rejects the call that is using the disk.
-  #diskOf(node: NodeId): Disk {
-    return this.#diskAt(nodeResourceName(this.#options.lab, node));
-  }
-
-  // Skips the lab's other databases. Their names start with a dot, which node names cannot.
   async #nodesWithDisks(): Promise<readonly NodeId[]> {
-    const prefix = nodeResourceName(this.#options.lab, '');
-    const names = (await listDatabases(prefix)).map((name) => name.slice(prefix.length).split('/')[0] ?? '');
-    return [...new Set(names)].filter((name) => !name.startsWith('.')).map(nodeId);
-  }
-
-  #quarantineName(node: NodeId): string {
-    return `${nodeResourceName(this.#options.lab, node)}/${QUARANTINE_FOLDER}`;
-  }
-
-  #diskAt(name: string): Disk {
-    return indexedDbDisk({ name, startTimer: this.#options.clock.after, onError: () => {} });
+    return [...new Set((await this.#databases.list()).map(({ node }) => node))];
   }
 
   // Starts the node's worker and waits until it listens on its channel. Returns the error if that fails.
-  async #startListening({ node, settings }: StartSpec): Promise<unknown> {
+  async #startListening({ node, settings }: StartSpec, started?: NodeWorker): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} must not be running already`);
     const initialNodes = settings.nodes.map(({ id }) => id);
     const names = channelNamesOf(this.#options.lab, node, initialNodes);
-    const worker = this.#options.spares?.take(node) ?? new NodeWorker(node);
+    const worker = started ?? this.#options.spares?.take(node) ?? new NodeWorker(node);
     this.#workers.set(node, worker);
     const hello = this.#awaitHello(names.channel);
     try {

@@ -1,9 +1,13 @@
 // The service in a node's worker: handles the executor's requests one at a time and passes incoming message batches to
 // the `NodeHost`.
-import { assertUnreachable } from '../../base/assert';
+import { assert, assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { prepareBoot } from '../../protocol/boot';
+import type { Disk, DiskSession } from '../../storage/disk/disk';
+import { SwitchableDisk } from '../../storage/disk/switchable-disk';
+import { diskFrom } from '../../storage/import-export/disk-copy';
+import { META_KEYS } from '../../storage/import-export/import-files';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import type { WallClock } from '../wall-clock';
 import { parseBatch } from '../wire/batch-check';
@@ -11,6 +15,7 @@ import type { Batch } from '../wire/envelope';
 import { FIRST_SENDER, type ForeignTraffic, type Grant, type StartSpec } from '../wire/grant';
 import {
   type ChannelNames,
+  type FollowedInput,
   type Hello,
   type NodeWorkerRequest,
   type NodeWorkerResponse,
@@ -34,6 +39,9 @@ export class NodeService {
   readonly #openChannel: OpenChannel;
   #channels: NodeChannels | undefined;
   #running: RunningNode | undefined;
+  /** Undefined while the node follows a replay, and so must send nothing. */
+  #lab: string | undefined;
+  #followedDisk: SwitchableDisk | undefined;
   #early: Batch[] = [];
   #onArrival: () => void = () => {};
 
@@ -52,6 +60,10 @@ export class NodeService {
           return await this.#start(request.spec, request.lab);
         case 'Run':
           return await this.#run(request.grant);
+        case 'Follow':
+          return await this.#follow(request.inputs);
+        case 'TakeOver':
+          return await this.#takeOver(request.lab);
         case 'Export':
           return { kind: 'Exported', files: await this.#requireNode().host.exportFiles() };
         case 'Inspect':
@@ -66,23 +78,63 @@ export class NodeService {
   }
 
   async #start(spec: StartSpec, lab: string): Promise<NodeWorkerResponse> {
-    const disk = indexedDbDisk({
-      name: nodeResourceName(lab, spec.node),
-      durability: spec.settings.durability,
-      startTimer: this.#clock.after,
-      onError: (error) => {
-        if (error.code !== 'disk-blocked') host.crashOnNextRun(error); // a blocked open has its own timeout
-      },
-    });
-    const host = new NodeHost(spec, {
-      boot: prepareBoot,
-      openEngine: (onEvent, tracesReads) => openNodeEngine(disk, spec.settings, onEvent, tracesReads),
-      post: (batch) => this.#channels?.post(lab, batch),
-    });
-    this.#running = { host, spec };
+    this.#lab = lab;
+    const host = this.#createHost(spec, this.#databaseOf(lab, spec));
     for (const batch of this.#early) this.#onBatch(batch);
     this.#early = [];
     return { kind: 'Started', report: await host.start() };
+  }
+
+  async #follow(inputs: readonly FollowedInput[]): Promise<NodeWorkerResponse> {
+    for (const input of inputs) {
+      if (input.kind === 'Start') {
+        this.#followedDisk = new SwitchableDisk(diskFrom(input.disk));
+        await this.#createHost(input.spec, this.#followedDisk).start();
+      } else if (input.kind === 'Batch') this.#requireNode().host.receive(input.batch);
+      else await this.#requireNode().host.run(input.grant);
+    }
+    return { kind: 'Followed' };
+  }
+
+  async #takeOver(lab: string): Promise<NodeWorkerResponse> {
+    const { spec } = this.#requireNode();
+    const followed = this.#followedDisk;
+    assert(followed !== undefined, 'only a node that has followed a replay can take over');
+    const database = this.#databaseOf(lab, spec);
+    const session = await database.open();
+
+    // These records have the checksums and the ends of the disk's logs.
+    const recordsOf = (disk: DiskSession) => Promise.all(META_KEYS.map((name) => disk.readMeta(name)));
+    const [stored, own] = await Promise.all([recordsOf(session), recordsOf(followed.session)]);
+    if (stored.join(' ') !== own.join(' '))
+      throw new LabError('replay-differs', `The worker of ${spec.node} did not reach the state of its disk.`);
+
+    followed.switchTo(database, session);
+    this.#lab = lab;
+    return { kind: 'TookOver' };
+  }
+
+  #databaseOf(lab: string, { node, settings }: StartSpec): Disk {
+    return indexedDbDisk({
+      name: nodeResourceName(lab, node),
+      durability: settings.durability,
+      startTimer: this.#clock.after,
+      onError: (error) => {
+        if (error.code !== 'disk-blocked') this.#running?.host.crashOnNextRun(error); // a blocked open has its own timeout
+      },
+    });
+  }
+
+  #createHost(spec: StartSpec, disk: Disk): NodeHost {
+    const host = new NodeHost(spec, {
+      boot: prepareBoot,
+      openEngine: (onEvent, tracesReads) => openNodeEngine(disk, spec.settings, onEvent, tracesReads),
+      post: (batch) => {
+        if (this.#lab !== undefined) this.#channels?.post(this.#lab, batch);
+      },
+    });
+    this.#running = { host, spec };
+    return host;
   }
 
   #requireNode(): RunningNode {

@@ -5,9 +5,11 @@ import type { NodeId } from '../../base/ids';
 import type { MaybePromise } from '../../base/maybe-promise';
 import type { RingChange, RingConfiguration } from '../../protocol/ring/configuration';
 import type { Settings } from '../../protocol/settings';
-import type { FileStore } from '../../storage/disk/disk';
+import type { Disk, FileStore } from '../../storage/disk/disk';
+import type { CopyableDisk } from '../../storage/disk/memory-disk';
 import type { DiskCopy } from '../../storage/import-export/disk-copy';
 import type { ExportedFile } from '../../storage/import-export/export-files';
+import type { Batch } from './envelope';
 import type { Grant, HostReport, StartReport, StartSpec } from './grant';
 import type { NodeQuery, NodeResultOf } from './inspection';
 import type { Watermark } from './watermark';
@@ -53,6 +55,23 @@ export interface Executor {
   importDisk(node: NodeId, files: readonly ExportedFile[]): MaybePromise<void>;
   /** Stops every node. Pending `run` calls are rejected with LabError `closed`. */
   close(): MaybePromise<void>;
+}
+
+/** A node's state is a function of its last `Start` and the inputs since then. */
+export type NodeInput =
+  | { readonly kind: 'Start'; readonly spec: StartSpec; readonly disk: DiskCopy }
+  | { readonly kind: 'Batch'; readonly batch: Batch }
+  | { readonly kind: 'Run'; readonly grant: Grant }
+  | { readonly kind: 'Kill' };
+
+/** The options of an in-process executor that replays a run. */
+export interface ReplayOptions {
+  /** Creates a node's disk, which survives restarts of the node. Default: an empty memory disk. */
+  readonly diskOf?: ((node: NodeId) => Disk) | undefined;
+  /** The corrupt disks that have been set aside. The executor changes this map. */
+  readonly quarantined?: Map<NodeId, CopyableDisk>;
+  /** REQUIRES: the disks are in memory. */
+  readonly onInput?: ((node: NodeId, input: NodeInput) => void) | undefined;
 }
 
 /** The metadata read from a stopped node's disk when a cluster is resumed. */

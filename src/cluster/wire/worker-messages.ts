@@ -2,6 +2,7 @@
 
 import type { ErrorCode } from '../../base/error-code';
 import type { ExportedFile } from '../../storage/import-export/export-files';
+import type { NodeInput } from './executor';
 import type { Grant, HostReport, StartReport, StartSpec } from './grant';
 import type { NodeQuery, NodeResultOf } from './inspection';
 
@@ -12,11 +13,17 @@ export interface ChannelNames {
   readonly pairs: ReadonlyMap<string, string>;
 }
 
+export type FollowedInput = Exclude<NodeInput, { kind: 'Kill' }>;
+
 export type NodeWorkerRequest =
   /** Opens the node's channels and posts a Hello on its own channel. The response is `Listening`. */
   | ({ readonly kind: 'Listen' } & ChannelNames)
   | { readonly kind: 'Start'; readonly spec: StartSpec; readonly lab: string }
   | { readonly kind: 'Run'; readonly grant: Grant }
+  /** Repeats the inputs of a replayed node, on a memory disk and without sending its messages. */
+  | { readonly kind: 'Follow'; readonly inputs: readonly FollowedInput[] }
+  /** Moves that node to its database and its channels. */
+  | { readonly kind: 'TakeOver'; readonly lab: string }
   | { readonly kind: 'Export' }
   | { readonly kind: 'Inspect'; readonly query: NodeQuery };
 
@@ -24,6 +31,8 @@ export type NodeWorkerResponse =
   | { readonly kind: 'Listening' }
   | { readonly kind: 'Started'; readonly report: StartReport }
   | { readonly kind: 'Ran'; readonly report: HostReport }
+  | { readonly kind: 'Followed' }
+  | { readonly kind: 'TookOver' }
   | { readonly kind: 'Exported'; readonly files: readonly ExportedFile[] }
   | { readonly kind: 'Inspected'; readonly result: NodeResultOf<NodeQuery> }
   /** An error in the lab itself, as opposed to a node failure. */

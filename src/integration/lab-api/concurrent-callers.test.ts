@@ -14,7 +14,7 @@ function labAt(msPerRead: number): Promise<RingLab> {
   const cluster = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } as const;
   return RingLab.open({ name: 'lab', cluster }, (options, feed) =>
     ConductorService.open(options, feed, {
-      executorFor: (_cluster, _name, diskOf) => createInProcessExecutor(diskOf),
+      executorFor: (_cluster, _name, replay) => createInProcessExecutor(replay),
       clock,
     }),
   );

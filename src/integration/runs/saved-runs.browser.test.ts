@@ -14,6 +14,7 @@ import {
   renameSavedRun,
   savedRunText,
   saveRun,
+  saveRunBeforeUndo,
 } from '../../lab/runs/saved-runs';
 import { lecture } from '../testing/lecture';
 
@@ -53,6 +54,17 @@ describe('saved runs', () => {
     await renameSavedRun(oldest?.id ?? 0, 'renamed');
     expect(await names()).toEqual([odd, 'same', 'renamed']);
     expect((await loadSavedRun(newest?.id ?? 0)).name).toBe(odd);
+  });
+
+  it('keep the last ten states from before an Undo, and any that the user has named', async () => {
+    const run = parseRun('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]');
+    const beforeUndo = (name: string) => saveRunBeforeUndo({ ...run, name }, SKETCH);
+    await save('own');
+    await beforeUndo('first');
+    await renameSavedRun((await listSavedRuns())[0]?.id ?? 0, 'named');
+    for (let i = 0; i < 12; i++) await beforeUndo(`${i}`);
+
+    expect(await names()).toEqual(['11', '10', '9', '8', '7', '6', '5', '4', '3', '2', 'named', 'own']);
   });
 
   it('can be restored after deletion', async () => {

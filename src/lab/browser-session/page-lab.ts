@@ -12,19 +12,20 @@ import type { CreateOptions, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
-import { relayLab } from '../tabs/relay';
+import { announceRewind, relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
 import { handleForPrograms } from './global-lab';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
 import { onPageHidden } from './page-hidden';
-import { restoreHistory } from './restore-history';
+import { continueHistory, pendingHistory, restoreHistory } from './restore-history';
 
 export type PageLab =
   | { readonly state: 'open'; readonly lab: ObservableLab; readonly notice: string | undefined }
   | {
       readonly state: 'taken';
-      watch(): Promise<ObservableLab>;
+      /** `onRewound` is called when an Undo in the other tab has ended this lab, so that the new one can be watched. */
+      watch(onRewound?: () => void): Promise<ObservableLab>;
       takeOver(): Promise<PageLab>;
       /** Resolves to true once the cluster is unlocked and this tab is visible, or to false if `signal` aborts. */
       freed(signal: AbortSignal): Promise<boolean>;
@@ -52,6 +53,7 @@ const INSECURE_NOTICE =
   'Over plain http, browsers have no Web Locks, so the cluster runs as a Simulation and is lost on reload. Open the page over https or from localhost to keep it.';
 
 const REPLACED = 'The cluster was closed so that another could replace it.';
+const REWOUND = 'Undo or Redo has replaced this lab. Use window.ringside again, or reload the page.';
 const TAKEN_OVER = 'Another tab has taken over this cluster. Reload this page to watch it, or to take it back.';
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => realClock.after(ms, resolve));
@@ -60,17 +62,20 @@ interface OwnedLab {
   readonly lab: RingLab;
   /** The stored cluster's name. Undefined for a stand-in, which stores nothing. */
   readonly name: string | undefined;
-  readonly detach: () => void;
+  /** Watching tabs are not notified if the lab `isRewound`, because they will get the new one. */
+  readonly detach: (isRewound: boolean) => void;
 }
+
+type ReplacedListener = (lab: ObservableLab, isRewound?: boolean) => void;
 
 let owned: OwnedLab | undefined;
 /** A replayed run that is displayed instead of the page's own cluster. */
 let displayedRun: ObservableLab | undefined;
 let lock: { readonly name: string; readonly lock: TabLock } | undefined;
-const replacedListeners = new Set<(lab: ObservableLab) => void>();
+const replacedListeners = new Set<ReplacedListener>();
 
 /** Calls the listener whenever the page's lab is replaced. Returns a function that unsubscribes. */
-export function onLabReplaced(listener: (lab: ObservableLab) => void): () => void {
+export function onLabReplaced(listener: ReplacedListener): () => void {
   replacedListeners.add(listener);
   return () => replacedListeners.delete(listener);
 }
@@ -126,9 +131,9 @@ function ownedByOtherTab(name: string): PageLab {
   let watched: ObservableLab | undefined;
   return {
     state: 'taken',
-    watch: async () => {
+    watch: async (onRewound) => {
       const { watchLab } = await import('../tabs/watched-lab');
-      watched = await watchLab(name, sleep(OTHER_TAB_TIMEOUT_MS));
+      watched = await watchLab(name, sleep(OTHER_TAB_TIMEOUT_MS), onRewound);
       return watched;
     },
     takeOver: async () => {
@@ -195,9 +200,58 @@ async function replaceWithStandIn(config: SettingsInput, seed: number): Promise<
   lock?.lock.release();
   lock = undefined;
 
+  return ownStandIn(lab);
+}
+
+function ownStandIn(lab: RingLab): RingLab {
   owned = { lab, name: undefined, detach: () => undefined };
   if (displayedRun === undefined) exposeGlobally(lab);
   return lab;
+}
+
+export const storedClusterName = (): string => owned?.name ?? DEFAULT_NAME;
+
+export interface Rewound {
+  readonly lab: ObservableLab;
+  /** Set if the commit or the hand-over failed. `lab` was then resumed from storage, in the old state or the new one. */
+  readonly failure?: string;
+}
+
+/** Closes `old`, and commits the rewind that `lab` has prepared. Rejects with a LabError if `old` is no longer open. */
+export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Rewound> {
+  return inTurn(async () => {
+    if (old.status().phase === 'closed') {
+      await lab.close();
+      throw new LabError('closed', old.status().problem ?? REPLACED);
+    }
+
+    const name = owned?.name;
+    const wasPending = pendingHistory(old) !== undefined;
+    await closeOwnedLab(REWOUND, true);
+    try {
+      const rewound =
+        name === undefined
+          ? { lab: ownStandIn(lab) }
+          : await commitOrResume(name, lab, () => continueHistory(lab, old, wasPending));
+      for (const listener of replacedListeners) listener(rewound.lab, true);
+      return rewound;
+    } finally {
+      if (name !== undefined) announceRewind(name);
+    }
+  });
+}
+
+async function commitOrResume(name: string, lab: RingLab, startHistory: () => () => void): Promise<Rewound> {
+  try {
+    if (lab.executor === 'workers') await lab.commitRewind();
+  } catch (thrown) {
+    await lab.close();
+    if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
+
+    const resumed = await resumeSavedCluster(name, { speed: 'auto', isPaused: true });
+    return { lab: resumed.lab, failure: thrownMessage(thrown) };
+  }
+  return { lab: own(name, lab, startHistory()) };
 }
 
 function announceReplacement(lab: ObservableLab): void {
@@ -322,11 +376,13 @@ async function resumeSavedCluster(
 
 async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<RingLab> {
   const lab = started ?? (await RingLab.open(options, openWorkerConductor));
-  const { name } = options;
-  removeLegacyRecord(name);
+  removeLegacyRecord(options.name);
+  return own(options.name, lab, restoreHistory(lab));
+}
+
+function own(name: string, lab: RingLab, cancelRestore: () => void): RingLab {
   const offRelay = relayLab(name, lab);
   const offPersistence = requestPersistence(lab);
-  const cancelRestore = restoreHistory(lab);
   const offHidden = onPageHidden(() => saveClock(name, lab));
   // A tab that crashes is not hidden first, and a response writes nothing to the disks.
   const offResponses = lab.on('events', (events) => {
@@ -335,10 +391,10 @@ async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<Ri
   owned = {
     lab,
     name,
-    detach: () => {
+    detach: (isRewound) => {
       offPersistence();
       cancelRestore();
-      offRelay();
+      offRelay(isRewound);
       offHidden();
       offResponses();
     },
@@ -347,10 +403,10 @@ async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<Ri
   return lab;
 }
 
-async function closeOwnedLab(problem: string): Promise<void> {
+async function closeOwnedLab(problem: string, isRewound = false): Promise<void> {
   const was = owned;
   owned = undefined;
-  was?.detach();
+  was?.detach(isRewound);
   await was?.lab.close(problem);
 }
 

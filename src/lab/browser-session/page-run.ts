@@ -29,7 +29,7 @@ export interface PageRunOptions {
   readonly opensEarly?: boolean | undefined;
 }
 
-export interface PageRun {
+export interface PageRun extends Pick<PageRunOptions, 'refusalOf'> {
   /** Paused at the end of the run, unless `rest` is set. */
   readonly lab: ObservableLab;
   /** False if the replayed trace differs from the hash saved with the run. */
@@ -64,7 +64,7 @@ export async function openPageRun(
   try {
     signal?.throwIfAborted();
     if (refusalOf !== undefined) lab.restrictCommands(refusalOf);
-    return { lab, close, ...(await replayUntilReady(lab, run, opensEarly === true, report)) };
+    return { lab, close, refusalOf, ...(await replayUntilReady(lab, run, opensEarly === true, report)) };
   } catch (thrown) {
     await close();
     throw signal?.aborted === true

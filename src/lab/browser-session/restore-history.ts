@@ -48,6 +48,18 @@ export async function awaitsContext(lab: ObservableLab, client: string | undefin
   return hadContext && lastResponseOf(lab.view('requests'), client ?? '', key) === undefined;
 }
 
+/** Like `restoreHistory`, for a lab that a rewind has put in the place of `old`. `wasPending` is about its history. */
+export function continueHistory(lab: RingLab, old: ObservableLab, wasPending: boolean): () => void {
+  const isSameSession = lab.opened.session === old.view('cluster').session;
+  // A history that could not be restored has been reported already.
+  if (isSameSession && !old.trace.hasEarlierSessions && !wasPending) return () => undefined;
+
+  const earlier = isSameSession && old.trace.hasEarlierSessions ? old.trace.copyEarlierSessions() : undefined;
+  if (earlier === undefined) return restoreHistory(lab);
+  lab.prependHistory(earlier);
+  return () => undefined;
+}
+
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
   // An unreadable journal is reported elsewhere, so it needs no warning here.

@@ -39,7 +39,10 @@ export type CallName =
   | 'inspect'
   | 'state'
   | 'hash'
-  | 'sessions';
+  | 'sessions'
+  | 'rewindSource'
+  | 'prepareRewind'
+  | 'commitRewind';
 
 export type CallArguments<Name extends CallName> = Parameters<Conductor[Name]>;
 

@@ -18,7 +18,7 @@ it('the simulation pauses until the page has consumed the events sent so far (ba
       return taken;
     },
     {
-      executorFor: (_cluster, _name, diskOf) => createInProcessExecutor(diskOf),
+      executorFor: (_cluster, _name, replay) => createInProcessExecutor(replay),
       clock: { ...realClock, nowMs: () => 0 },
     },
   );

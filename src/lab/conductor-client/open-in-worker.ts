@@ -2,7 +2,9 @@
 
 import type { ConductorPorts, OpenOptions } from '../../cluster/conductor/conductor-api';
 import { openSession } from '../../cluster/conductor/open-session';
+import { NodeDatabases } from '../../cluster/executors/node-databases';
 import type { SpareWorkers } from '../../cluster/executors/spare-workers';
+import { WorkerHandover } from '../../cluster/executors/worker-handover';
 import { WorkersExecutor } from '../../cluster/executors/workers-executor';
 import { realClock } from '../../cluster/wall-clock';
 import { journalDatabaseName } from '../../cluster/wire/worker-messages';
@@ -34,10 +36,14 @@ export async function saveInWorker(options: OpenOptions, spares: SpareWorkers): 
 }
 
 const portsOf = (spares: SpareWorkers, onBoot?: () => void): ConductorPorts => ({
-  executorFor: async ({ executor }, lab, diskOf) => {
+  executorFor: async ({ executor }, lab, options) => {
     if (executor === 'workers') return new WorkersExecutor({ lab, clock: realClock, spares });
     const { createInProcessExecutor } = await import('./in-process');
-    return createInProcessExecutor(diskOf, onBoot);
+    return createInProcessExecutor(options, onBoot);
+  },
+  nodeStorage: {
+    disksOf: (lab) => new NodeDatabases(lab, realClock),
+    handoverTo: (lab) => new WorkerHandover({ lab, clock: realClock, spares }),
   },
   journalDisk: (lab) =>
     indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),

@@ -318,9 +318,13 @@ export class RingLab implements ObservableLab {
   message = (id: string, fate: MessageFate): Promise<void> =>
     this.submitCommand(() => ({ kind: 'Message', id: messageId(String(id)), fate: parseMessageFate(fate) }));
 
-  /** Rejects all later commands for which `rule` returns a message. */
-  restrictCommands(rule: (command: Command) => string | undefined): void {
+  /** Rejects all later commands for which `rule` returns a message. Returns a function that restores the last rule. */
+  restrictCommands(rule: (command: Command) => string | undefined): () => void {
+    const before = this.queue.refusalOf;
     this.queue.refusalOf = rule;
+    return () => {
+      this.queue.refusalOf = before;
+    };
   }
 
   play = (): Promise<void> => this.queue.call((port) => port.call('play', this.current.speed));
@@ -345,8 +349,13 @@ export class RingLab implements ObservableLab {
   /** Runs the commands that the lab was opened with, up to `end`. */
   async replayUntil(end: LabTime): Promise<void> {
     await this.queue.advanceClock((port, moments) => port.call('runUntil', end, moments));
-    if (this.replayedSessions !== undefined) this.readLinks();
+    this.readLinks();
   }
+
+  rewindSource = () => this.queue.query((port) => port.call('rewindSource'));
+  prepareRewind = (): Promise<void> =>
+    this.queue.call((port) => port.call('prepareRewind')).then(() => this.readLinks());
+  commitRewind = (): Promise<void> => this.queue.call((port) => port.call('commitRewind'));
 
   /** Like `replayUntil`, but the lab is paused throughout and afterwards. */
   async replayPaused(end: LabTime): Promise<void> {

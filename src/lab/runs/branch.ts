@@ -87,10 +87,13 @@ async function sessionsOf(lab: ObservableLab): Promise<readonly ReplaySession[]>
   return [...sessions.slice(0, -1), { ...last, commands }];
 }
 
-/** Checks that the branch reproduces its parent's trace. They can differ if a real disk failure affected the parent. */
-export function matchesParent(parent: Lab, branch: Lab): boolean {
+/**
+ * Checks that the branch reproduces its parent's trace, up to and including the time `to`. They can differ if a real
+ * disk failure affected the parent.
+ */
+export function matchesParent(parent: Lab, branch: Lab, to: LabTime = branch.now()): boolean {
   // The two may have dropped different routine events.
-  const events = branch.events().filter((event) => !isRoutine(event));
+  const events = branch.events({ to }).filter((event) => !isRoutine(event));
   const { session } = branch.view('cluster');
   const theirs = parent
     .events({ from: events[0]?.at ?? 0, to: events.at(-1)?.at ?? 0 })

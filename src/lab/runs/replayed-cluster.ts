@@ -14,7 +14,7 @@ export function* openReplayedCluster(run: ReplayedRun): Steps<ClusterRun> {
   const ports = { executorFor: createInProcessExecutor, events: () => undefined };
   const disks = yield* replayEarlierSessions(run, sessions, ports);
 
-  const executor = createInProcessExecutor((node) => disks.get(node) ?? memoryDisk());
+  const executor = createInProcessExecutor({ diskOf: (node) => disks.get(node) ?? memoryDisk() });
   const options = { settings, seed, standing: sessions.at(-1)?.standing, hashing: false };
   const cluster = new ClusterRun(options, executor, commands);
   yield* wait(cluster.open());

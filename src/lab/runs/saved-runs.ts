@@ -1,6 +1,6 @@
 // Stores the user's saved runs, as run file text, in an IndexedDB database separate from all clusters. Each call opens
 // and closes the database so that tabs never block each other.
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
 import { z } from 'zod';
 import type { ErrorCode } from '../../base/error-code';
 import { LabError, thrownMessage } from '../../base/lab-error';
@@ -27,6 +27,8 @@ const aboutSchema = z.object({
   sketch: thumbnailSchema.optional().catch(undefined),
   /** Set if the page saved the run by itself. Only such a record is ever updated. */
   isAutomatic: z.boolean().optional(),
+  /** Set for the state from before an Undo. Only such a record is ever deleted to make room. */
+  isBeforeUndo: z.boolean().optional(),
 });
 
 export interface SavedRun {
@@ -48,13 +50,34 @@ export const listSavedRuns = (): Promise<readonly SavedRun[]> =>
 export const saveRun = (run: Run, sketch: ThumbnailData): Promise<void> =>
   withRunsDatabase(async (runs) => {
     const saving = runs.transaction(['about', 'text'], 'readwrite', { durability: 'strict' });
+    await Promise.all([addRun(saving, run, sketch), saving.done]);
+  });
+
+const MAX_BEFORE_UNDO = 10;
+
+/** Saves the state from before an Undo. Beyond MAX_BEFORE_UNDO of those, the oldest are deleted. */
+export const saveRunBeforeUndo = (run: Run, sketch: ThumbnailData): Promise<void> =>
+  withRunsDatabase(async (runs) => {
+    const saving = runs.transaction(['about', 'text'], 'readwrite', { durability: 'strict' });
+    const abouts = saving.objectStore('about');
+
     const writeRun = async (): Promise<void> => {
-      const about = { name: run.name ?? '', savedAt: realClock.epochMs(), until: sketch.until, sketch };
-      const id = await saving.objectStore('about').add(about);
-      await saving.objectStore('text').add(serialiseRun(run), id);
+      await addRun(saving, run, sketch, { isBeforeUndo: true });
+      const [ids, all] = await Promise.all([abouts.getAllKeys(), abouts.getAll()]);
+      const states = ids.filter((_, i) => aboutSchema.safeParse(all[i]).data?.isBeforeUndo);
+      for (const id of states.slice(0, -MAX_BEFORE_UNDO))
+        await Promise.all([abouts.delete(id), saving.objectStore('text').delete(id)]);
     };
     await Promise.all([writeRun(), saving.done]);
   });
+
+type RunsTransaction = IDBPTransaction<RunsSchema, ('about' | 'text')[], 'readwrite'>;
+
+async function addRun(saving: RunsTransaction, run: Run, sketch: ThumbnailData, marks = {}): Promise<void> {
+  const about = { name: run.name ?? '', savedAt: realClock.epochMs(), until: sketch.until, sketch, ...marks };
+  const id = await saving.objectStore('about').add(about);
+  await saving.objectStore('text').add(serialiseRun(run), id);
+}
 
 /** One version of an automatic record. Once it has been changed, by another tab for example, it is not overwritten. */
 export interface AutosaveRecord {
@@ -89,7 +112,8 @@ export const renameSavedRun = (id: number, name: string): Promise<void> =>
     const saving = runs.transaction('about', 'readwrite', { durability: 'strict' });
     const rename = async (): Promise<void> => {
       const about: unknown = await saving.store.get(id);
-      if (typeof about === 'object') await saving.store.put({ ...about, name, isAutomatic: false }, id);
+      if (typeof about === 'object')
+        await saving.store.put({ ...about, name, isAutomatic: false, isBeforeUndo: false }, id);
     };
     await Promise.all([rename(), saving.done]);
   });

@@ -32,6 +32,7 @@ export const relaySchema = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('more'), first: z.number(), events: z.array(eventSchema), status: statusSchema }),
   z.object({ kind: z.literal('gone') }),
+  z.object({ kind: z.literal('rewound') }),
 ]);
 export type Relay = z.input<typeof relaySchema>;
 
@@ -42,8 +43,18 @@ export function onWatchedElsewhere(listener: (lab: ObservableLab) => void): void
   watchListener = listener;
 }
 
-/** Relays the lab's events once a watching tab sends `hello`. Returns a function that stops relaying. */
-export function relayLab(name: string, lab: ObservableLab): () => void {
+/** Asks the watching tabs to connect again. REQUIRES: the new lab is being relayed. */
+export function announceRewind(name: string): void {
+  const channel = new BroadcastChannel(channelName(name));
+  channel.postMessage({ kind: 'rewound' } satisfies Relay);
+  channel.close();
+}
+
+/**
+ * Relays the lab's events once a watching tab sends `hello`. Returns a function that stops relaying. If that is because
+ * the lab `isRewound`, call `announceRewind` afterwards.
+ */
+export function relayLab(name: string, lab: ObservableLab): (isRewound?: boolean) => void {
   const channel = new BroadcastChannel(channelName(name));
   let watched = false;
   const post = (relay: Relay): void => channel.postMessage(relay);
@@ -72,10 +83,10 @@ export function relayLab(name: string, lab: ObservableLab): () => void {
   };
   const offEvents = lab.on('events', relayEvents);
   const offStatus = lab.on('status', () => relayEvents([]));
-  return () => {
+  return (isRewound = false) => {
     offEvents();
     offStatus();
-    if (watched) post({ kind: 'gone' });
+    if (watched && !isRewound) post({ kind: 'gone' });
     channel.close();
   };
 }

@@ -19,14 +19,14 @@ import { whenLockReleased, whenVisible } from './tab-lock';
 const VISIBLE_INTERVAL_MS = 15_000;
 
 /** Requests the trace from the owning tab. Rejects with LabError `nobody-answers` on timeout, or `other-version`. */
-export async function watchLab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
-  const lab = await connectToOwningTab(name, timeout);
+export async function watchLab(name: string, timeout: Promise<void>, onRewound?: () => void): Promise<WatchedLab> {
+  const lab = await connectToOwningTab(name, timeout, onRewound);
   void whenLockReleased(name, lab.signal).then((how) => how === 'gone' && lab.markClosed());
   void lab.reportVisibility();
   return lab;
 }
 
-function connectToOwningTab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
+function connectToOwningTab(name: string, timeout: Promise<void>, onRewound?: () => void): Promise<WatchedLab> {
   const channel = new BroadcastChannel(channelName(name));
   return new Promise((resolve, reject) => {
     let lab: WatchedLab | undefined;
@@ -48,6 +48,10 @@ function connectToOwningTab(name: string, timeout: Promise<void>): Promise<Watch
         resolve(lab);
       } else if (relay.kind === 'more') lab?.appendRelayedEvents(relay.first, relay.events, relay.status);
       else if (relay.kind === 'gone') lab?.markClosed();
+      else if (relay.kind === 'rewound') {
+        if (lab === undefined) channel.postMessage({ kind: 'hello' } satisfies Relay);
+        else void lab.close().then(onRewound);
+      }
     };
     channel.postMessage({ kind: 'hello' } satisfies Relay);
     void timeout.then(() => {

@@ -1,5 +1,5 @@
 // Makes an exact copy of a disk, including any corruption, from which another disk can be initialised.
-import { type Steps, wait } from '../../base/maybe-promise';
+import { expectSync, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import {
   type Disk,
   type DiskSession,
@@ -9,6 +9,7 @@ import {
   type StoredFile,
   withSession,
 } from '../disk/disk';
+import { type CopyableDisk, copyableDisk } from '../disk/memory-disk';
 import { META_KEYS } from './import-files';
 
 /** The writes that recreate the disk when they are committed to an empty disk. */
@@ -37,6 +38,17 @@ export function copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefin
     }
     return parts;
   });
+}
+
+/** Like `copyDisk`, for a memory disk and without a limit. */
+export const wholeCopyOf = (disk: Disk): DiskCopy =>
+  expectSync(runSteps(copyDisk(disk, Number.POSITIVE_INFINITY))) ?? [];
+
+/** Returns a memory disk with the contents of the copy. */
+export function diskFrom(copy: DiskCopy): CopyableDisk {
+  const disk = copyableDisk();
+  expectSync(expectSync(disk.open()).commit(copy));
+  return disk;
 }
 
 type NumberedChunk = readonly [chunk: number, value: Uint8Array];

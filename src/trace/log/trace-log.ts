@@ -80,6 +80,11 @@ export class TraceLog {
     return this.sessionStarts.at(-1) ?? 0;
   }
 
+  /** Whether events from before the last reload are retained. */
+  get hasEarlierSessions(): boolean {
+    return this.firstIndex < this.sessionStart;
+  }
+
   /** The time of the last event; 0 in an empty trace. */
   get lastAt(): LabTime {
     return this.complete.events.at(-1)?.at ?? labTime(0);
@@ -127,6 +132,18 @@ export class TraceLog {
     this.sessionStarts = [...earlier.sessionStarts.map((start) => start + offset), ...this.sessionStarts];
     this.trim();
     return true;
+  }
+
+  /** Returns a log of the sessions before the last, for `prepend`. Undefined if the last session has been thinned out. */
+  copyEarlierSessions(): TraceLog | undefined {
+    const { completeFrom, sessionStart } = this;
+    if (completeFrom > sessionStart) return undefined;
+
+    const { head, events } = this.split(Number.POSITIVE_INFINITY);
+    const sessionStarts = head.sessionStarts.filter((index) => index < sessionStart);
+    const earlier = new TraceLog(this.limits, { ...head, sessionStarts });
+    earlier.append(events.slice(0, sessionStart - completeFrom));
+    return earlier;
   }
 
   /** Thins out all but the last `count` events, and returns the log as data that another thread can receive. */

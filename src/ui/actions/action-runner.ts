@@ -1,6 +1,7 @@
 // Runs the user's actions on the cluster, each in its turn.
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { isRepairPending } from '../../trace/facts/pending-repair';
+import { isCancellation } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import type { Turn } from '../playback/playback';
 import { MAX_REPAIR_US } from '../playback/queue';
@@ -8,8 +9,10 @@ import { playbackOf } from '../playback/store';
 import type { OpenExercise } from '../session/open-exercise';
 import { shownExerciseOf } from '../session/session';
 import { useSession } from '../session/store';
+import { asOneAction, noteBeginning, useUndoState } from '../state/action-history';
 import { isOpeningOtherRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
+import { REWINDING } from './undo-choice';
 
 /**
  * Shows errors as toasts. Resolves to undefined if the action fails, or if it is skipped because the user is viewing
@@ -17,18 +20,27 @@ import { useUiStore } from '../state/ui-store';
  */
 export type ActionRunner = <T>(act: () => Promise<T>, turn?: Turn | string) => Promise<T | undefined>;
 
+/** Whether the user can change the cluster at present. If not, says why. */
+export function mayAct(onViewingHistory: () => void): boolean {
+  if (useUiStore.getState().viewPosition !== 'live') onViewingHistory();
+  else if (useUndoState.getState().isRewinding) toast(REWINDING, { id: 'opening' });
+  else if (isOpeningOtherRun(useRuns.getState()))
+    toast('A run is opening. Try again when it is displayed.', { id: 'opening' });
+  else return true;
+  return false;
+}
+
+/** Calls `act` in its turn, and records its commands as one action for Undo. Rejects like `PlaybackRunner.act`. */
+export function actInTurn<T>(lab: ObservableLab, turn: Turn, act: () => Promise<T>): Promise<T> {
+  const isNamedByCommand = turn.kind === 'request' || turn.name === '';
+  const start = () => (isNamedByCommand ? act() : asOneAction(lab, turn.name, act));
+  return playbackOf(lab).act(turn, () => noteBeginning(lab, start()));
+}
+
 export const createActionRunner =
   (lab: ObservableLab, onViewingHistory: () => void): ActionRunner =>
   async (act, given = { kind: 'immediate', name: '' }) => {
-    if (useUiStore.getState().viewPosition !== 'live') {
-      onViewingHistory();
-      return undefined;
-    }
-
-    if (isOpeningOtherRun(useRuns.getState())) {
-      toast('A run is opening. Try again when it is displayed.', { id: 'opening' });
-      return undefined;
-    }
+    if (!mayAct(onViewingHistory)) return undefined;
 
     const turn: Turn = typeof given === 'string' ? { kind: 'change', name: given } : given;
     const open = shownExerciseOf(useSession.getState());
@@ -41,10 +53,10 @@ export const createActionRunner =
 
     const wasOpen = lab.status().phase === 'open';
     try {
-      return await playbackOf(lab).act({ ...turn, skipsRepair }, start);
+      return await actInTurn(lab, { ...turn, skipsRepair }, start);
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
-      if (!closedMeanwhile) showError(thrown);
+      if (!closedMeanwhile && !isCancellation(thrown) && !useUndoState.getState().isRewinding) showError(thrown);
       return undefined;
     }
   };

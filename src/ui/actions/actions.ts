@@ -25,11 +25,10 @@ import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
 import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
-import { faultHistory, snapshotLinks } from '../state/fault-history';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
-import { type ActionRunner, createActionRunner } from './action-runner';
+import { type ActionRunner, createActionRunner, mayAct } from './action-runner';
 import { branchActions } from './branch-actions';
 import { nodeActions } from './node-actions';
 import { checkPartitionSize } from './partition-limit';
@@ -40,9 +39,8 @@ import { undoActions } from './undo-action';
 export type Actions = ReturnType<typeof createActions>;
 
 export function createActions(lab: ObservableLab) {
-  const run = createActionRunner(lab, () =>
-    shownLesson() === undefined ? notifyViewingHistory() : notifyLessonActive(lab),
-  );
+  const onViewingHistory = () => (shownLesson() === undefined ? notifyViewingHistory() : notifyLessonActive(lab));
+  const run = createActionRunner(lab, onViewingHistory);
   return {
     ...requestActions(lab, run),
     ...nodeActions(lab, run),
@@ -52,7 +50,7 @@ export function createActions(lab: ObservableLab) {
       run(() => lab.runFor(1000 * seconds), { kind: 'batch', name: `wait ${seconds} s`, isRepeatable: true }),
     ...playbackActions(lab),
     ...branchActions(lab),
-    ...undoActions(lab, run),
+    ...undoActions(() => mayAct(onViewingHistory)),
   };
 }
 
@@ -107,11 +105,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   const oncePerClick = createSingleFlight(DOUBLE_CLICK_MS);
 
   const writeBatch = async (name: string, write: () => Promise<unknown>): Promise<void> => {
-    const start = () => {
-      faultHistory.withdraw(lab);
-      return write();
-    };
-    await once(name, () => run(start, { kind: 'batch', name }));
+    await once(name, () => run(write, { kind: 'batch', name }));
   };
 
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
@@ -131,7 +125,6 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     const by = client === undefined ? lab : lab.client(client);
     const send = async () => {
       notifyIfPaused(lab);
-      if (op !== 'get') faultHistory.withdraw(lab);
       const restoring = usesContext ? pendingHistory(lab) : undefined;
       if (restoring !== undefined && (await awaitsContext(lab, client, key))) await waitForContexts(restoring);
       return work(by);
@@ -214,7 +207,7 @@ function trafficActions(lab: ObservableLab, run: ActionRunner) {
       starting = starting.then(() => run(replaceLoads, 'start traffic'));
       await starting;
     },
-    stopTraffic: async () => void (await run(() => lab.stopLoad())),
+    stopTraffic: async () => void (await run(() => lab.stopLoad(), { kind: 'immediate', name: 'stop traffic' })),
   };
 }
 
@@ -289,13 +282,7 @@ const nodeGroupText = (group: readonly NodeId[]): string =>
   group.length > MAX_NAMED_NODES ? `${group.length} nodes` : group.join(' ');
 
 function linkActions(lab: ObservableLab, run: ActionRunner) {
-  /** Applies a link change and records an undo that restores the previous set of cuts. */
-  const changeLinks = (label: string, act: () => Promise<unknown>) =>
-    run(async () => {
-      const undo = snapshotLinks(lab);
-      await act();
-      faultHistory.push(lab, label, undo);
-    }, label);
+  const changeLinks = async (label: string, act: () => Promise<unknown>): Promise<void> => void (await run(act, label));
 
   /** Acts on every link between two regions, at one lab time. */
   const forEachLink = (a: string, b: string, act: (from: NodeId, to: NodeId) => Promise<void>) => {

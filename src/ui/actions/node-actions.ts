@@ -4,14 +4,13 @@ import { countOf } from '../../base/text/count-of';
 import { MAX_ZIP_BYTES } from '../../lab/api/arguments';
 import type { AddNodeOptions, DamagedFile, ObservableLab } from '../../lab/api/lab-api';
 import type { DiskLatency } from '../../trace/events/event';
-import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { nodeListText } from '../format/numbers';
 import { powerVerb } from '../selectors/node-conditions';
 import { nextNodeName } from '../selectors/ring-change-summary';
-import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
+import { loadRewind } from './undo-action';
 
 export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
   ...lifecycleActions(lab, run),
@@ -23,24 +22,27 @@ export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
 const nodeStateOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(node);
 
 function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
-  const switchNodes = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (nodes: readonly NodeId[]) => {
-    const label = `${powerVerb(verb === 'kill').toLowerCase()} ${nodeListText(nodes)}`;
-    return run(async () => {
-      await Promise.all(nodes.map((node) => lab[verb](node)));
-      faultHistory.push(lab, label, { kind: inverse, nodes: [...nodes] });
-    }, label);
-  };
-  const killNodes = switchNodes('kill', 'start');
-  const startNodes = switchNodes('start', 'kill');
+  const switchNodes = (verb: 'kill' | 'start') => (nodes: readonly NodeId[]) =>
+    run(
+      async () => void (await Promise.all(nodes.map((node) => lab[verb](node)))),
+      `${powerVerb(verb === 'kill').toLowerCase()} ${nodeListText(nodes)}`,
+    );
+  const killNodes = switchNodes('kill');
+  const startNodes = switchNodes('start');
   const killNode = (node: NodeId) => killNodes([node]);
   const startNode = (node: NodeId) => startNodes([node]);
 
-  /** Snapshots the disk before changing it, so that undo can restore it. */
-  const changeDisk = async (node: NodeId, label: string, act: () => Promise<void>) => {
-    const zip = await snapshotDisk(lab, node);
-    const before = { at: lab.now(), commands: lab.commandLog().length };
-    await act();
-    faultHistory.push(lab, label, zip && { kind: 'disk', node, zip, before });
+  /** Asks first if Undo could not bring the disk back. */
+  const wipeNode = (node: NodeId) => {
+    const name = `wipe the disk of ${node}`;
+    return run(async () => {
+      const { askAbout, whyNextActionIsFinal } = await loadRewind();
+      const reason = await whyNextActionIsFinal(lab);
+      if (reason === undefined) return lab.wipe(node);
+
+      const choice = { label: 'Wipe the disk', choose: () => void run(() => lab.wipe(node), name) };
+      askAbout(lab, `Wipe the disk of ${node}?`, `This cannot be undone. ${reason}`, choice);
+    }, name);
   };
 
   return {
@@ -49,14 +51,9 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
     killNodes,
     startNodes,
     toggleNode: (node: NodeId) => (nodeStateOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
-    wipeNode: (node: NodeId) =>
-      run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node)), `wipe ${node}`),
+    wipeNode,
     /** Flips one bit on the node's disk. A running node is restarted. */
-    flipBit: (node: NodeId, file: DamagedFile) =>
-      run(
-        () => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file)),
-        `flip a bit on ${node}`,
-      ),
+    flipBit: (node: NodeId, file: DamagedFile) => run(() => lab.flipBit(node, file), `flip a bit on ${node}`),
     exportDisk: (node: NodeId) =>
       run(async () =>
         download(new Blob([(await lab.exportDisk(node)).slice()], { type: 'application/zip' }), `${node}-leveldb.zip`),
@@ -65,7 +62,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
       run(async () => {
         // Read at most one byte past the limit, so that a huge file is rejected quickly.
         const bytes = new Uint8Array(await zip.slice(0, MAX_ZIP_BYTES + 1).arrayBuffer());
-        await changeDisk(node, `import a disk for ${node}`, () => lab.importDisk(node, bytes));
+        await lab.importDisk(node, bytes);
         const imported = lab.view('storage').get(node)?.imported;
         if (imported !== undefined)
           toast(`Imported a disk with ${countOf(imported.records, 'record')} for ${node}. Restart ${node} to use it.`);
@@ -73,49 +70,36 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
     /** Resuming never waits, because queued requests may be waiting for that node. */
     togglePause: (node: NodeId) => {
       const paused = nodeStateOf(lab, node)?.paused === true;
-      const label = paused ? `resume ${node}` : `pause ${node}`;
-      const toggle = async () => {
-        await (paused ? lab.resumeNode(node) : lab.pauseNode(node));
-        faultHistory.push(lab, label, { kind: paused ? 'pauseNode' : 'resumeNode', nodes: [node] });
-      };
-      return run(toggle, paused ? undefined : label);
+      const name = paused ? `resume ${node}` : `pause ${node}`;
+      return paused
+        ? run(() => lab.resumeNode(node), { kind: 'immediate', name })
+        : run(() => lab.pauseNode(node), name);
     },
   };
 }
 
-/** Actions that kill or start a whole datacenter. Undo reverts only the nodes that the action killed or started. */
 function datacenterActions(lab: ObservableLab, run: ActionRunner) {
-  const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) => {
-    const label = `${powerVerb(verb === 'kill').toLowerCase()} datacenter ${dc}`;
-    return run(async () => {
-      const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
-        (node) => (nodeStateOf(lab, node)?.state === 'live') === (verb === 'kill'),
-      );
-      await lab[`${verb}Datacenter`](dc);
-      faultHistory.push(lab, label, { kind: inverse, nodes: changed });
-    }, label);
-  };
-  return { killDatacenter: datacenterAction('kill', 'start'), startDatacenter: datacenterAction('start', 'kill') };
+  const datacenterAction = (verb: 'kill' | 'start') => (dc: string) =>
+    run(() => lab[`${verb}Datacenter`](dc), `${powerVerb(verb === 'kill').toLowerCase()} datacenter ${dc}`);
+  return { killDatacenter: datacenterAction('kill'), startDatacenter: datacenterAction('start') };
 }
 
 function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
   return {
     setClock: (node: NodeId, { offsetMs, driftPpm }: { readonly offsetMs: number; readonly driftPpm: number }) =>
-      run(async () => {
-        const before = nodeStateOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
-        await lab.setClock(node, { offsetMs, driftPpm });
-        faultHistory.push(lab, `set the clock of ${node}`, { kind: 'clock', node, ...before });
-      }, `set the clock of ${node} (${offsetMs} ms, ${driftPpm} ppm)`),
+      run(
+        () => lab.setClock(node, { offsetMs, driftPpm }),
+        `set the clock of ${node} (${offsetMs} ms, ${driftPpm} ppm)`,
+      ),
     setDisk: (node: NodeId, { minMs, maxMs }: DiskLatency) =>
-      run(async () => {
-        const before = nodeStateOf(lab, node)?.disk ?? lab.config.disk;
-        await lab.setDisk(node, { latency: [minMs, maxMs] });
-        faultHistory.push(lab, `set the disk latency of ${node}`, { kind: 'latency', node, ...before });
-      }, `set the disk latency of ${node} to ${minMs}–${maxMs} ms`),
+      run(
+        () => lab.setDisk(node, { latency: [minMs, maxMs] }),
+        `set the disk latency of ${node} to ${minMs}–${maxMs} ms`,
+      ),
   };
 }
 
-/** Actions that add, remove or replace a node. They have no undo, because membership changes are not faults. */
+/** Actions that add, remove or replace a node. */
 function ringActions(lab: ObservableLab, run: ActionRunner) {
   /** Announces a change that waits for the lab to play. Once it begins or is refused, the ring shows it. */
   const announce = (label: string, request: () => Promise<string>) =>
@@ -128,7 +112,6 @@ function ringActions(lab: ObservableLab, run: ActionRunner) {
         toast.dismiss('ring');
       });
       const text = await request();
-      faultHistory.push(lab, label, undefined); // so that Undo does not take an earlier fault for the last action
       if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
     }, label);
   return {

@@ -22,7 +22,7 @@ import { useScreen } from '../session/use-screen';
 import { onSwitchInOtherTab, useOwner } from '../state/enrolments';
 import { withWork } from '../state/load-work';
 import { parseTeacherRoute, useRoute } from '../state/routes';
-import { hasUsedOwnCluster, useRuns } from '../state/runs';
+import { hasUsedOwnCluster, labOf, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
@@ -68,6 +68,9 @@ export function App() {
   const awaitsRun = useAwaitsLinkedRun();
   const isCluster = route.is === 'cluster' && starting === undefined && !awaitsRun;
 
+  const lab = useRuns(({ shown }) => labOf(shown));
+  const rewinds = useRuns((runs) => runs.rewinds);
+
   // The user's cluster is hidden while an activity starts, and playing on would slow that start down.
   const mainLab = useRuns((runs) => runs.mainLab);
   useHeldClock(mainLab, 'opening', starting !== undefined);
@@ -87,9 +90,9 @@ export function App() {
         {route.is === 'debug-conflict' && <ConflictPage />}
         {route.is === 'compare' && <ComparePage replayProgress={<ReplayProgress />} />}
         {route.is === 'handout' && <HandoutPage name={route.lesson} />}
-        {isCluster && state.is === 'open' && (
+        {isCluster && state.is === 'open' && lab !== undefined && (
           // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.
-          <LabProvider key={isLesson ? 'lesson' : state.generation} lab={state.lab}>
+          <LabProvider key={isLesson ? 'lesson' : `${state.generation} ${rewinds}`} lab={lab}>
             <LabPage />
           </LabProvider>
         )}

@@ -16,7 +16,7 @@ import { isLessonFinished } from '../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
-import { useLastFault } from '../state/fault-history';
+import { historyOf, useUndoState } from '../state/action-history';
 import { parseDialogRoute } from '../state/routes';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
@@ -139,7 +139,8 @@ function useDialogRoute(): void {
 /** Ends the simplified screen of a first visit when the user acts. */
 function useEndFirstScreenOnAction(): void {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
-  const hasFault = useLastFault(useLab()) !== undefined;
+  const lab = useLab();
+  const hasFault = useUndoState(() => historyOf(lab).actions.some(({ from }) => from < lab.commandLog().length));
   const hasActed = useViewSelector(
     ({ view: { requests, ring } }) => requests.recent.size > 0 || ring.change !== undefined || hasFault,
   );

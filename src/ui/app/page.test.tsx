@@ -8,6 +8,7 @@ import { type Locator, page, userEvent } from 'vitest/browser';
 import { validateScenario } from '../../analysis/comparison/comparison';
 import { nodeId } from '../../base/ids';
 import { createActions } from '../actions/actions';
+import { DURING_CLASS } from '../actions/undo-choice';
 import { currentHash, navigate, replaceHash } from '../browser/address';
 import { lazyComponent } from '../browser/lazy-component';
 import { ask } from '../browser/question-toast';
@@ -19,7 +20,7 @@ import { startDesignTask, useTaskSource } from '../state/design-task-source';
 import { loadWork } from '../state/load-work';
 import { openRuns } from '../state/open-run';
 import { BUILDER_ROUTE, COURSE_ROUTE } from '../state/routes';
-import { changeRun, useRuns } from '../state/runs';
+import { useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
@@ -77,11 +78,10 @@ describe('notices', () => {
       await expectClear(page.getByText(/^Undone: the put/).first());
       await screenshot(`notice-undo-${width}`);
 
-      const choices = [{ label: 'Cancel' }, { label: 'Restore the old disk' }];
-      const loss = `n3 will restart with its old disk, and lose its replicas of the later writes to “${KEY}”.`;
-      ask('undo', 'Undo: wipe the disk of n3?', loss, choices);
-      await expectClear(button('Restore the old disk'));
-      await expect.element(button('Restore the old disk')).toBeInViewport({ ratio: 1 });
+      const choices = [{ label: 'Cancel' }, { label: 'Wipe the disk' }];
+      ask('undo', 'Wipe the disk of n3?', `This cannot be undone. ${DURING_CLASS}`, choices);
+      await expectClear(button('Wipe the disk'));
+      await expect.element(button('Wipe the disk')).toBeInViewport({ ratio: 1 });
       await screenshot(`notice-question-${width}`);
     });
 
@@ -138,68 +138,53 @@ describe('notices', () => {
 describe('Undo', () => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
-  it('names the put that followed a wipe, and leaves the earlier disk to the node’s menu', async () => {
-    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart:alice' } });
-    const commands = () => lab.commandLog().map(({ command }) => command.kind);
-    await createActions(lab).wipeNode(nodeId('n3'));
-    await expect.element(button('Undo wipe the disk of n3')).toBeVisible();
-    await lab.runFor(15_000);
-    await button('Put').click();
-    await expect.poll(commands).toEqual(['Wipe', 'Request']);
-    await lab.runFor(1000);
+  const commands = () =>
+    useRuns
+      .getState()
+      .mainLab?.commandLog()
+      .map(({ command }) => command.kind);
+  const notice = (text: string | RegExp) => page.getByText(text).first();
 
-    await expect.element(button('Undo the put of “cart:alice”')).toBeVisible();
-
-    await page.getByTitle('n3', { exact: true }).click();
-    await page.getByRole('menuitem', { name: 'Restore its earlier disk' }).click();
-    await expect.element(page.getByText('lose its replicas of the later writes to “cart:alice”').first()).toBeVisible();
-    expect(commands()).toEqual(['Wipe', 'Request']);
-    await button('Restore the old disk').click();
-    await expect.poll(commands).toEqual(['Wipe', 'Request', 'Kill', 'ImportDisk', 'Start']);
-  });
-
-  it('goes on without a question or a strip after the Undo of a write, except in a live class', async () => {
+  it('is off during a live class, and never goes back into one', async () => {
     const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
-    await lab.put('cart', 'pen');
-    await lab.put('cart', 'oops');
-    await button('Undo the put of “cart”').click();
-
-    await expect.element(page.getByText('The earlier state is under Runs.').first()).toBeVisible();
-    await expect.poll(() => document.querySelector('[data-ring]')?.textContent).not.toContain('oops');
-    expect(lab.commandLog()).toHaveLength(2);
-    const strip = page.getByRole('region', { name: 'Run', exact: true });
-    expect(strip.query()).toBeNull();
-
+    const actions = createActions(lab);
     useTeaching.setState({ isTeaching: true });
-    await expect.element(strip).toBeVisible();
+    await lab.client('student').put('cart', 'pen');
+    await actions.undoLastAction();
+    await expect.element(notice(DURING_CLASS)).toBeVisible();
+
     useTeaching.setState({ isTeaching: false });
-    changeRun(useRuns.getState().shown, { isSame: false });
-    await expect.element(strip).toHaveTextContent('diverged');
-    expect(button('Close this run').query()).toBeNull();
+    await actions.killNode(nodeId('n2'));
+    await button('Undo crash n2').click();
+    await expect.poll(commands).toEqual(['Request']);
+    await userEvent.keyboard('u');
+    await expect.element(notice(/does not go back into a live class/)).toBeVisible();
+    await expect.element(button('Undo')).toBeDisabled();
   });
 
-  it('lets the user pass over its question: with Escape, a click elsewhere, or another page', async () => {
+  it('asks before a wipe that it could not take back, and lets the user pass over that question', async () => {
     const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
-    await createActions(lab).wipeNode(nodeId('n3'));
-    await lab.runFor(1000);
-    await lab.load({ durationMs: 200 });
-    const undo = button('Undo wipe the disk of n3');
+    const wipe = () => createActions(lab).wipeNode(nodeId('n3'));
     const answer = button('Cancel');
+    useTeaching.setState({ isTeaching: true });
 
-    await undo.click();
+    await wipe();
     await expect.element(answer).toHaveFocus();
     await userEvent.keyboard('{Escape}');
     await expect.element(answer).not.toBeInTheDocument();
-    await expect.element(undo).toHaveFocus();
 
-    await undo.click();
+    await wipe();
     await expect.element(answer).toHaveFocus();
     const field = page.getByRole('textbox', { name: 'Key' });
     await field.click();
     await expect.element(field).toHaveFocus();
-
     navigate('#debug-conflict');
     await expect.element(answer).not.toBeInTheDocument();
+    expect(commands()).toEqual([]);
+
+    await wipe();
+    await button('Wipe the disk').click();
+    await expect.poll(commands).toEqual(['Wipe']);
   });
 
   it('leaves Ctrl+Z to the field that is being typed in', async () => {
@@ -212,18 +197,19 @@ describe('Undo', () => {
     expect(lab.commandLog()).toHaveLength(1);
 
     await userEvent.keyboard('{Escape}{Control>}z{/Control}');
-    await expect.poll(() => lab.commandLog().map(({ command }) => command.kind)).toEqual(['Kill', 'Start']);
+    await expect.poll(commands).toEqual([]);
+    await userEvent.keyboard('{Control>}{Shift>}z{/Shift}{/Control}');
+    await expect.poll(commands).toEqual(['Kill']);
   });
 
-  it('does not take a crash for the last action after a join', async () => {
-    const lab = await createLab();
-    const actions = createActions(await mountLaboratory({ lab }));
+  it('takes back an action that is still loading, and not the one before it', async () => {
+    const actions = createActions(await mountLaboratory({ lab: await createLab({ nodes: 3 }) }));
     await actions.killNode(nodeId('n2'));
-    await actions.addNode({ id: 'n6' });
+    void actions.wipeNode(nodeId('n3'));
     await actions.undoLastAction();
 
-    await expect.element(page.getByText('This cannot be undone: add n6.').first()).toBeVisible();
-    expect(lab.view('nodes').get(nodeId('n2'))?.state).not.toBe('live');
+    await expect.element(notice('Undone: wipe the disk of n3')).toBeVisible();
+    expect(commands()).toEqual(['Kill']);
   });
 });
 

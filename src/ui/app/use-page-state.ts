@@ -12,14 +12,9 @@ import { MAIN_RUN, type OpenRun, setMainLab, shownRun, showRun, useRuns } from '
 
 type LockedLab = Extract<PageLab, { state: 'taken' }>;
 
-export type PageState =
+type PageState =
   | { readonly is: 'starting' }
-  | {
-      readonly is: 'open';
-      readonly lab: ObservableLab;
-      readonly watching: LockedLab | undefined;
-      readonly generation: string;
-    }
+  | { readonly is: 'open'; readonly watching: LockedLab | undefined; readonly generation: string }
   /** A run is being replayed and no other lab is open. */
   | { readonly is: 'opening' }
   | { readonly is: 'taken'; readonly taken: LockedLab; readonly busy: boolean }
@@ -36,11 +31,11 @@ let generations = 0;
 const activateMainLab = (lab: ObservableLab, watching?: LockedLab): PageState => {
   setMainLab(lab);
   generations += 1;
-  return { is: 'open', lab, watching, generation: `cluster ${generations}` };
+  return { is: 'open', watching, generation: `cluster ${generations}` };
 };
 
 const OPENING: PageState = { is: 'opening' };
-const pageStateForRun = ({ id, lab }: OpenRun): PageState => ({ is: 'open', lab, watching: undefined, generation: id });
+const pageStateForRun = ({ id }: OpenRun): PageState => ({ is: 'open', watching: undefined, generation: id });
 
 const errorState = (thrown: unknown): PageState => ({
   is: 'refused',
@@ -74,20 +69,26 @@ export function usePageState() {
   );
   useEffect(() => {
     void open();
-    return onLabReplaced((lab) => {
+    return onLabReplaced((lab, isRewound) => {
+      if (isRewound) return; // the Undo puts its lab in `useRuns`
       setState(activateMainLab(lab));
       showRun(MAIN_RUN);
     });
   }, [open]);
 
   const join = useCallback(async (taken: LockedLab, how: 'watch' | 'takeOver') => {
+    const watch = async (): Promise<void> => {
+      try {
+        setState(activateMainLab(await taken.watch(() => void watch()), taken));
+      } catch (thrown) {
+        toast.error(thrownMessage(thrown), { duration: NOTICE_MS });
+        setState({ is: 'taken', taken, busy: false });
+      }
+    };
+
     setState({ is: 'taken', taken, busy: true }); // also when watching, so that Take over cannot be pressed twice
-    try {
-      setState(how === 'watch' ? activateMainLab(await taken.watch(), taken) : toPageState(await taken.takeOver()));
-    } catch (thrown) {
-      if (how === 'watch') toast.error(thrownMessage(thrown), { duration: NOTICE_MS });
-      setState(how === 'watch' ? { is: 'taken', taken, busy: false } : errorState(thrown));
-    }
+    if (how === 'watch') await watch();
+    else setState(await taken.takeOver().then(toPageState, errorState));
   }, []);
 
   const next = state.is === 'waiting' ? state.next : undefined;

@@ -15,15 +15,15 @@ import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
 import { snapshotRun, startAutosave } from '../features/laboratory/saved-runs/autosave';
 import { offerReopen } from '../features/laboratory/saved-runs/close-and-reopen';
-import { offerUndoBranch, rememberUndoBranch } from '../features/laboratory/saved-runs/undo-branch';
+import { offerEarlierUndoBranch } from '../features/laboratory/saved-runs/earlier-undo-branch';
 import { recordViews } from '../features/laboratory/sharing/view-log';
 import { parseValueInput, toValueInput } from '../format/values';
 import { isPausedByUser, isRunning } from '../playback/clock';
 import { actionText, queuedActions } from '../playback/queue';
 import { isRecording, presentRecording, useReplay } from '../playback/rerun-playback';
 import { holdClock, playbackOf } from '../playback/store';
+import { classEndOf, historyOf, latestActions, setHistory } from '../state/action-history';
 import { changeForm } from '../state/clients';
-import { faultHistory } from '../state/fault-history';
 import { openMainLab } from '../state/main-lab';
 import { onSurplusRun, reopenRun } from '../state/open-run';
 import { endAwaitingShownRun } from '../state/restoring';
@@ -37,20 +37,24 @@ import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace
 const RUNS_KEY = 'ringside.workspace-runs';
 
 const time = z.int().min(0).transform(labTime);
-const undoSchema = z.union([
-  z.object({ kind: z.enum(['kill', 'start', 'pauseNode', 'resumeNode']), nodes: z.array(z.string()).readonly() }),
-  z.object({ kind: z.literal('links'), cut: z.array(z.string()).readonly() }),
-  z.object({ kind: z.literal('clock'), node: z.string(), offsetMs: z.number(), driftPpm: z.number() }),
-  z.object({ kind: z.literal('latency'), node: z.string(), minMs: z.number(), maxMs: z.number() }),
-]);
+const count = z.int().min(0);
+const actionSchema = z.object({
+  session: count,
+  from: count,
+  to: count,
+  at: time,
+  label: z.string(),
+  key: z.string().optional(),
+});
 const labSchema = playbackSchema.extend({
   isAutoPaused: z.boolean(),
-  faults: z.array(z.object({ label: z.string(), undo: undoSchema.optional() })),
+  actions: z.array(actionSchema).readonly().default([]),
+  classEnd: z.object({ session: count, index: count }).optional(),
 });
 const valueSchema = z.object({ text: z.string(), type: z.enum(['auto', 'string', 'json', 'bytes']) });
 const workspaceSchema = z.object({
   hash: z.string(),
-  /** A stand-in has no session: its faults and selection do not belong to the cluster that a reload resumes. */
+  /** A stand-in has no session: its actions and selection do not belong to the cluster that a reload resumes. */
   main: labSchema.extend({ session: z.int().optional() }),
   runs: z.array(
     labSchema.extend({
@@ -58,7 +62,6 @@ const workspaceSchema = z.object({
       name: z.string(),
       executor: z.enum(['workers', 'in-process']),
       fork: z.object({ run: z.string(), at: time }).optional(),
-      isUndo: z.boolean().optional(),
       route: z.string(),
       isSame: z.boolean(),
       mismatch: z.string().optional(),
@@ -93,11 +96,10 @@ type Workspace = z.output<typeof workspaceSchema>;
 export async function resumeWorkspace(): Promise<void> {
   void copyLegacyWork();
   startAutosave();
-  rememberUndoBranch();
   onSurplusRun((run) => offerReopen(run, `Closed “${run.name}” to make room for another run.`));
 
   const saved = readWorkspace(workspaceSchema);
-  if (saved === undefined) void offerUndoBranch();
+  if (saved === undefined) void offerEarlierUndoBranch();
   if (saved?.queued) toast(`Never sent, because the page was reloaded: ${saved.queued}.`, { duration: 20_000 });
   if (saved !== undefined && (await openMainLab()).state === 'open')
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
@@ -125,8 +127,8 @@ function save(): void {
     hash: currentHash(),
     main: { ...labState(mainLab), ...mainPlayback(mainLab), session },
     runs: runs.map(
-      ({ id, name, lab, fork, isUndo, route, isSame, mismatch, skippedCommands, origin, record, safeCommands }) => ({
-        ...{ id, name, fork, isUndo, route, isSame, mismatch, skippedCommands, record, safeCommands },
+      ({ id, name, lab, fork, route, isSame, mismatch, skippedCommands, origin, record, safeCommands }) => ({
+        ...{ id, name, fork, route, isSame, mismatch, skippedCommands, record, safeCommands },
         origin: { run: origin.run, page: origin.page },
         ...labState(lab),
         executor: lab.executor,
@@ -162,10 +164,8 @@ const labState = (lab: ObservableLab): z.output<typeof labSchema> => ({
   speed: lab.status().speed,
   isPaused: playbackOf(lab).state.clock.choice === 'paused' || isHeld(lab),
   isAutoPaused: isHeld(lab),
-  faults: faultHistory.all(lab).map(({ label, undo }) => ({
-    label,
-    undo: undo?.kind === 'disk' || undo?.kind === 'partition' ? undefined : undo,
-  })),
+  actions: latestActions(lab),
+  classEnd: classEndOf(lab),
 });
 
 function isHeld(lab: ObservableLab): boolean {
@@ -239,7 +239,7 @@ async function restoreRun(
 ): Promise<OpenRun> {
   if (text === undefined)
     throw new LabError('no-room', 'It was too large to keep in the tab. If you had acted in it, it is under Runs.');
-  const { name, isUndo, route, isSame, mismatch, skippedCommands, executor, record } = saved;
+  const { name, route, isSame, mismatch, skippedCommands, executor, record } = saved;
   const origin = { ...saved.origin, run: ids.get(saved.origin.run) ?? MAIN_RUN };
   const parent = saved.fork && ids.get(saved.fork.run);
   const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
@@ -248,14 +248,15 @@ async function restoreRun(
   return reopenRun(
     parseRun(text),
     { executor, opensEarly },
-    { name, fork, isUndo, route, isSame, mismatch, skippedCommands, origin, record, safeCommands },
+    { name, fork, route, isSame, mismatch, skippedCommands, origin, record, safeCommands },
     isShown,
   );
 }
 
 function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>): void {
   playbackOf(lab).dispatch({ kind: 'Restore', saved });
-  for (const { label, undo } of saved.faults) faultHistory.push(lab, label, undo);
+  const history = historyOf(lab); // the user may have acted already
+  setHistory(lab, { ...history, actions: [...saved.actions, ...history.actions], classEnd: saved.classEnd });
 }
 
 function restoreView({ at, responses, ...view }: Workspace['view'], lab: ObservableLab): void {

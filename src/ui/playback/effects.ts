@@ -16,7 +16,7 @@ import {
   type StoryView,
   type Turn,
 } from './playback';
-import { MAX_REPAIR_US } from './queue';
+import { MAX_REPAIR_US, queuedActions } from './queue';
 import { step } from './step';
 
 /** What playback needs from the page, or from a test. */
@@ -99,6 +99,16 @@ export class PlaybackRunner {
       this.actions.set(id, { reject, start: () => (async () => act())().then(resolve, reject) });
       this.dispatch({ kind: 'Act', id, turn });
     });
+  }
+
+  /** Takes the last action that has not begun out of the queue, and returns it. Its `act` rejects with `cancelled`. */
+  dropLastQueued(): Turn | undefined {
+    const action = queuedActions(this.state.queue).at(-1);
+    if (action?.id === undefined) return undefined;
+
+    this.takeAction(action.id)?.reject(new LabError('cancelled', 'The action was undone before it began.'));
+    this.dispatch({ kind: 'DropAction', id: action.id });
+    return action;
   }
 
   /** Stops the clock. Returns a function that withdraws this hold, and no other with the same reason. */

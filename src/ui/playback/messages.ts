@@ -34,6 +34,7 @@ export type Input =
   // The queue
   | { readonly kind: 'Act'; readonly id: number; readonly turn: Turn }
   | { readonly kind: 'ActionEnded'; readonly id: number }
+  | { readonly kind: 'DropAction'; readonly id: number }
   | { readonly kind: 'ActNow' }
   | { readonly kind: 'AwaitRepair' }
   | { readonly kind: 'GiveUp'; readonly client: string }

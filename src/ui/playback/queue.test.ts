@@ -126,7 +126,7 @@ describe('while the lab plays', () => {
     expect(requests()[1]?.startedAt).toBeGreaterThanOrEqual(Number(requests()[0]?.closedAt));
   });
 
-  it('an action that cannot be queued is rejected with the reason, and a second Undo is kept', async () => {
+  it('an action that cannot be queued is rejected with the reason, and a second wait is kept', async () => {
     const page = await openSimulatedPage();
     await expect(page.put('phone', 'Alice', 'n9')).rejects.toThrow('n9');
     await page.pass(0);
@@ -137,11 +137,11 @@ describe('while the lab plays', () => {
     void kill();
     await expect(kill()).rejects.toThrow('“kill n2” is already waiting');
 
-    let undone = 0;
+    let waits = 0;
     for (let i = 0; i < 2; i++)
-      void page.act({ kind: 'change', name: 'undo', isRepeatable: true }, async () => undone++);
+      void page.act({ kind: 'change', name: 'wait 5 s', isRepeatable: true }, async () => waits++);
     await page.pass(4000);
-    expect([page.requests().length, undone]).toEqual([8, 2]);
+    expect([page.requests().length, waits]).toEqual([8, 2]);
   });
 
   it('closing the lab ends every queued action', async () => {

@@ -117,6 +117,9 @@ class Transition {
       case 'ActionEnded':
         this.endAction(input.id);
         break;
+      case 'DropAction':
+        state.queue = { ...state.queue, actions: state.queue.actions.filter(({ id }) => id !== input.id) };
+        break;
       case 'ActNow':
         this.actNow();
         break;

@@ -33,7 +33,6 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor' | 
   /** Defaults to the run's own name. */
   readonly name?: string;
   readonly fork?: Fork;
-  readonly isUndo?: boolean;
   readonly route?: string;
   readonly mergeConclusion?: string;
   readonly mergeMarks?: readonly string[];
@@ -210,7 +209,6 @@ async function replayRun(
   {
     name = run.name,
     fork,
-    isUndo,
     refusalOf,
     opensEarly,
     executor = executorFor(fork),
@@ -251,7 +249,6 @@ async function replayRun(
     id,
     name: name ?? id,
     fork,
-    isUndo,
     skippedCommands,
     route,
     mergeConclusion,
@@ -259,6 +256,7 @@ async function replayRun(
     source: run,
     safeCommands,
     record,
+    isRecordKept: record !== undefined,
   };
 }
 
@@ -276,16 +274,7 @@ export async function reopenRun(
   options: Pick<ReplayOptions, 'executor' | 'opensEarly'>,
   was: Pick<
     OpenRun,
-    | 'name'
-    | 'fork'
-    | 'isUndo'
-    | 'route'
-    | 'isSame'
-    | 'mismatch'
-    | 'skippedCommands'
-    | 'origin'
-    | 'record'
-    | 'safeCommands'
+    'name' | 'fork' | 'route' | 'isSame' | 'mismatch' | 'skippedCommands' | 'origin' | 'record' | 'safeCommands'
   >,
   isShown: boolean,
 ): Promise<OpenRun> {
@@ -293,7 +282,13 @@ export async function reopenRun(
   try {
     const signal = opening?.signal ?? new AbortController().signal;
     const replayed = await replayRun(run, options, signal, (done) => opening?.report(done));
-    const reopened = { ...replayed, ...was, activity: undefined, isAutosaved: true };
+    const reopened = {
+      ...replayed,
+      ...was,
+      isRecordKept: was.record !== undefined,
+      activity: undefined,
+      isAutosaved: true,
+    };
     useRuns.setState(({ runs }) => ({ runs: [...runs, reopened] }));
     void awaitRest(reopened);
     if (isShown && !signal.aborted) switchToRun(reopened.id, 'live');

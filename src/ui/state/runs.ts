@@ -2,7 +2,7 @@
 // between them and closes them, and open-run.ts adds to them.
 
 import { create } from 'zustand';
-import type { LabTime } from '../../base/ids';
+import { type LabTime, labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
 import type { PageRun } from '../../lab/browser-session/page-run';
@@ -43,8 +43,6 @@ export interface OpenRun extends PageRun {
   /** Untrusted user text. */
   readonly name: string;
   readonly fork: Fork | undefined;
-  /** Whether this is the branch in which the user goes on after the Undo of a write. */
-  readonly isUndo?: boolean | undefined;
   /** Descriptions of the parent's commands that could not be applied in this branch. */
   readonly skippedCommands: readonly string[];
   readonly activity: Activity | undefined;
@@ -62,6 +60,8 @@ export interface OpenRun extends PageRun {
   /** How many of its commands were written to `record`, or else are in its source. See also `isSafeToClose`. */
   readonly safeCommands: number;
   readonly record: AutosaveRecord | undefined;
+  /** Whether the user may have named `record`. An Undo then leaves it whole, and the run goes on in another. */
+  readonly isRecordKept?: boolean;
   /** Why the last autosave failed. */
   readonly saveError?: string | undefined;
 }
@@ -91,6 +91,8 @@ export interface Runs {
   readonly opening: Opening | undefined;
   /** The ids of the open runs' records that `checkRecords` did not find in the database. */
   readonly missingRecords: readonly number[];
+  /** How often Undo or Redo has replaced a lab. */
+  readonly rewinds: number;
 }
 
 export const useRuns = create<Runs>()(() => ({
@@ -100,6 +102,7 @@ export const useRuns = create<Runs>()(() => ({
   own: undefined,
   opening: undefined,
   missingRecords: [],
+  rewinds: 0,
 }));
 
 /** Returns the displayed run, or undefined if it is the main cluster. */
@@ -143,6 +146,34 @@ export function setMainLab(mainLab: ObservableLab): void {
     useUiStore.setState({ viewPosition: 'live', dialog });
     clearLastResponses();
   }
+}
+
+let replacementListener: ((old: ObservableLab, lab: ObservableLab) => void) | undefined;
+
+/** Sets the only listener, which is called just before a lab is replaced: the log of views. */
+export function onLabReplacement(listener: (old: ObservableLab, lab: ObservableLab) => void): void {
+  replacementListener = listener;
+}
+
+/** Gives a run the lab of an Undo or a Redo. Its branches from a later moment lose their parent. */
+export function replaceLab(id: string, change: Partial<OpenRun> & Pick<OpenRun, 'lab'>): void {
+  const { lab } = change;
+  const old = labOf(id);
+  if (old !== undefined) replacementListener?.(old, lab);
+
+  const changed = (run: OpenRun): OpenRun => {
+    const { fork } = run;
+    if (run.id === id)
+      return { ...run, ...change, fork: fork && { ...fork, at: labTime(Math.min(fork.at, lab.now())) } };
+    return fork?.run === id && fork.at >= lab.now() ? { ...run, fork: undefined } : run;
+  };
+
+  useRuns.setState(({ mainLab, runs, rewinds }) => ({
+    mainLab: id === MAIN_RUN ? lab : mainLab,
+    runs: runs.map(changed),
+    rewinds: rewinds + 1,
+  }));
+  if (id !== MAIN_RUN && useRuns.getState().shown === id) exposeDisplayedRun(lab);
 }
 
 export const hasUnsavedCommands = ({ lab, safeCommands }: OpenRun): boolean => lab.commandLog().length > safeCommands;

@@ -73,7 +73,8 @@ afterEach(async () => {
   root?.unmount();
   root = undefined;
   leaveLesson();
-  await Promise.all([...useRuns.getState().runs, ...labs.splice(0)].map((open) => open.close()));
+  const { runs, mainLab } = useRuns.getState(); // an Undo replaces the main lab
+  await Promise.all([...runs, mainLab, ...labs.splice(0)].map((open) => open?.close()));
 
   resetStores();
   replaceHash('');

@@ -10,10 +10,9 @@ import { FILE_STORES, MAX_CHUNK_BYTES } from '../../../storage/disk/disk';
 import { ByteReader } from '../../../storage/format/byte-reader';
 import type { DiskCopy } from '../../../storage/import-export/disk-copy';
 import type { DiskSummary, Executor } from '../../wire/executor';
+import { MAX_DISK_COPY_BYTES } from '../../wire/handover';
 
-/** The size limit for all disk copies together, uncompressed. */
-const MAX_MIB = 32;
-const MAX_BYTES = MAX_MIB * 1024 * 1024;
+const MAX_MIB = MAX_DISK_COPY_BYTES / 1024 / 1024;
 
 export interface InitialDisk extends DiskSummary {
   /** The compressed disk contents; undefined if replaying the command log can reproduce them. */
@@ -28,7 +27,7 @@ export function* withCopies(
   disks: readonly DiskSummary[],
 ): Steps<readonly CopiedDisk[] | undefined> {
   const copied: CopiedDisk[] = [];
-  let left = MAX_BYTES;
+  let left = MAX_DISK_COPY_BYTES;
   for (const disk of disks) {
     const parts = yield* wait(executor.copyDisk(disk.node, left));
     if (parts === undefined) return undefined;
@@ -52,7 +51,9 @@ export const insufficientQuotaError = (): LabError =>
 const FORMAT = 1;
 const META = 0;
 
-function packDiskCopy(parts: DiskCopy): Uint8Array {
+export const packDiskCopy = (parts: DiskCopy): Uint8Array => deflateSync(encodeDiskCopy(parts), { level: 6 });
+
+export function encodeDiskCopy(parts: DiskCopy): Uint8Array {
   const writer = new ByteWriter(64 * 1024).varint(FORMAT);
   for (const part of parts) {
     if (part.kind === 'PutMeta') writer.byte(META).text(part.name);
@@ -63,7 +64,7 @@ function packDiskCopy(parts: DiskCopy): Uint8Array {
         .varint(part.chunk);
     writer.lengthPrefixed(part.value);
   }
-  return deflateSync(writer.view(), { level: 6 });
+  return writer.view();
 }
 
 /** The highest compression ratio that Deflate can reach. */
@@ -74,11 +75,11 @@ const FRAME_BYTES = 1024 * 1024;
 /** Throws LabError `bad-run` if the bytes are not a valid packed disk. */
 export function unpackDiskCopy(node: NodeId, copy: Uint8Array): DiskCopy {
   try {
-    const maxBytes = MAX_BYTES + FRAME_BYTES;
+    const maxBytes = MAX_DISK_COPY_BYTES + FRAME_BYTES;
     const out = new Uint8Array(Math.min(maxBytes, MAX_DEFLATE_RATIO * copy.length) + 1);
     const bytes = inflateSync(copy, { out }); // output beyond the buffer is dropped
     if (bytes.length > maxBytes) throw new Error(`it holds more than ${MAX_MIB} MiB`);
-    return readDiskCopyWrites(new ByteReader(bytes, 'the copy'));
+    return decodeDiskCopy(bytes);
   } catch (cause) {
     throw new LabError(
       'bad-run',
@@ -88,7 +89,9 @@ export function unpackDiskCopy(node: NodeId, copy: Uint8Array): DiskCopy {
   }
 }
 
-function readDiskCopyWrites(reader: ByteReader): DiskCopy {
+/** Throws a LabError if the bytes are damaged. */
+export function decodeDiskCopy(bytes: Uint8Array): DiskCopy {
+  const reader = new ByteReader(bytes, 'the copy');
   if (reader.varint() !== FORMAT) throw reader.truncationError();
   const parts: DiskCopy[number][] = [];
   while (reader.remaining > 0) {

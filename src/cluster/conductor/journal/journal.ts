@@ -38,6 +38,9 @@ export const SNAPSHOT_PAGE = 2;
 /** The `meta` key of the journal's head record (JournalHead), which every flush of new data rewrites. */
 export const HEAD_KEY = 'NOW';
 
+/** The `meta` key of the record in pending-disks.ts. It is empty or missing unless a rewind was interrupted. */
+export const PENDING_DISKS_KEY = 'RESTORE';
+
 export interface JournalHead {
   readonly at: LabTime;
   /** The snapshot's length in bytes; its file may be longer. */
@@ -52,7 +55,7 @@ export interface JournalHead {
   readonly imports: number;
 }
 
-const MAX_LOG_BYTES = 64 * 1024 * 1024;
+export const MAX_LOG_BYTES = 64 * 1024 * 1024;
 
 type PutChunk = Extract<DiskWrite, { kind: 'PutChunk' }>;
 type PutMeta = Extract<DiskWrite, { kind: 'PutMeta' }>;
@@ -103,8 +106,10 @@ export class Journal {
     if (this.#head.isLogging) this.#head = { ...this.#head, isLogging: false };
   }
 
+  /** REQUIRES: the lines of any earlier session have been flushed. */
   logSessionStart(beginning: SessionStart): void {
     this.#file = beginning.session;
+    this.#nextChunk = 0;
     this.#writeLineWithDisks((put) => encodeSessionStart(beginning, put));
   }
 

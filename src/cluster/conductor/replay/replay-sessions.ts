@@ -4,9 +4,10 @@ import { append } from '../../../base/collections';
 import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import type { Settings } from '../../../protocol/settings';
-import type { Disk, DiskSession } from '../../../storage/disk/disk';
+import type { Disk } from '../../../storage/disk/disk';
 import { type CopyableDisk, copyableDisk, memoryDisk } from '../../../storage/disk/memory-disk';
-import type { Executor } from '../../wire/executor';
+import { diskFrom } from '../../../storage/import-export/disk-copy';
+import type { Executor, ReplayOptions } from '../../wire/executor';
 import type { LabEvent } from '../../wire/lab-event';
 import type { Watermark } from '../../wire/watermark';
 import type { LoggedCommand } from '../commands/command';
@@ -29,7 +30,7 @@ export interface ReplaySession {
 
 export interface SessionReplayPorts {
   /** Creates an in-process executor on the given disks. */
-  readonly executorFor: (diskOf: (node: NodeId) => Disk) => MaybePromise<Executor>;
+  readonly executorFor: (options: ReplayOptions) => MaybePromise<Executor>;
   /** Receives the trace, session by session. The replay awaits each call. */
   readonly events: (session: number, events: readonly LabEvent[]) => MaybePromise<void>;
 }
@@ -45,7 +46,7 @@ export function* replayEarlierSessions(
     const next = sessions[i + 1];
     if (next?.standing === undefined) break;
     const cutoff = new SessionCutoff(session, standing?.at ?? 0, next, disks);
-    const executor = yield* wait(ports.executorFor(cutoff.diskOf));
+    const executor = yield* wait(ports.executorFor({ diskOf: cutoff.diskOf }));
     const run = new ClusterRun({ settings, seed, standing, hashing: false }, executor, commands);
     yield* replaySessionToCutoff(run, cutoff, commands.length, (events) => ports.events(session, events));
     disks = cutoff.finalDisks;
@@ -57,10 +58,7 @@ export function* replayEarlierSessions(
 function initialDisks(first: ReplaySession | undefined): ReadonlyMap<NodeId, CopyableDisk> {
   const disks = new Map<NodeId, CopyableDisk>();
   for (const { node, copy } of first?.disks ?? []) {
-    if (copy === undefined) continue;
-    const disk = copyableDisk();
-    void (disk.open() as DiskSession).commit(unpackDiskCopy(node, copy)); // memory disks are synchronous
-    disks.set(node, disk);
+    if (copy !== undefined) disks.set(node, diskFrom(unpackDiskCopy(node, copy)));
   }
   return disks;
 }
@@ -74,7 +72,7 @@ export function* replayStartupEvents(
   disks: ReadonlyMap<NodeId, CopyableDisk>,
   executorFor: SessionReplayPorts['executorFor'],
 ): Steps<readonly LabEvent[]> {
-  const executor = yield* wait(executorFor((node) => disks.get(node)?.copy() ?? memoryDisk()));
+  const executor = yield* wait(executorFor({ diskOf: (node) => disks.get(node)?.copy() ?? memoryDisk() }));
   const run = new ClusterRun({ settings, seed, standing, hashing: false }, executor);
   yield* wait(run.open());
   return run.takeEvents();

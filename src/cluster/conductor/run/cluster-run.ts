@@ -37,6 +37,9 @@ const MAX_FOLLOWED_MESSAGES = 16;
 /** The scene while the load generator runs. It keeps playback from slowing down for individual messages. */
 const LOAD_SCENE: Scene = { followedMs: undefined, busy: false, unsettled: true };
 
+/** Enough hex digits of a trace hash to detect a replay that differs. */
+const KEPT_HASH_DIGITS = 16;
+
 const DISK_CHANGING_COMMANDS: ReadonlySet<Command['kind']> = new Set(['Wipe', 'FlipBit', 'ImportDisk']);
 
 /**
@@ -52,6 +55,8 @@ function isExternalFailure(event: LabEvent, flips: number): boolean {
 export class ClusterRun {
   readonly #state: ClusterState;
   readonly #log: CommandLog;
+  /** For each command, the beginning of the trace hash just before it. Only a run with a journal keeps them. */
+  readonly hashesBeforeCommands: string[] = [];
   readonly #awaited = new Set<NodeId>();
   /** All events before this time have been processed. */
   #now: LabTime;
@@ -65,6 +70,15 @@ export class ClusterRun {
     this.#log = new CommandLog(upcoming, this.#now);
     const commands = upcoming.map(({ command }) => command);
     checkSavedCommands(this.#state, commands);
+  }
+
+  get executor(): Executor {
+    return this.#state.executor;
+  }
+
+  /** REQUIRES: the executor's nodes and disks are in the same state as the present one's. */
+  continueOn(executor: Executor): void {
+    this.#state.executor = executor;
   }
 
   get now(): LabTime {
@@ -161,6 +175,10 @@ export class ClusterRun {
     return this.#state.flushJournal(this.#now);
   }
 
+  saveSnapshot(): MaybePromise<void> {
+    return this.#state.saveSnapshot(this.resumeAt);
+  }
+
   /** The error message if the cluster's state could not be saved to the journal. */
   get unsaved(): string | undefined {
     return this.#state.options.journal?.writeError;
@@ -178,7 +196,7 @@ export class ClusterRun {
 
   /** Saves the state first if `isHealthy`. Otherwise the next session resumes from the last saved state. */
   closeJournal(isHealthy: boolean): MaybePromise<void> {
-    if (isHealthy) void this.#state.saveSnapshot(this.resumeAt);
+    if (isHealthy) void this.saveSnapshot();
     return this.#state.options.journal?.close();
   }
 
@@ -264,7 +282,7 @@ export class ClusterRun {
       const command = given.kind === 'Request' ? this.#state.router.toLoggedForm(given) : given;
       const one = this.#log.append(this.#now, command);
       logged.push(one);
-      this.#state.logged++;
+      this.#countCommand();
       this.#state.options.journal?.logCommand(one);
       // Make the command durable first, so that a crash cannot leave a disk change that the journal lacks.
       if (DISK_CHANGING_COMMANDS.has(command.kind)) yield* wait(this.#state.options.journal?.flush());
@@ -274,6 +292,12 @@ export class ClusterRun {
     if (commands.some(({ kind }) => kind !== 'Request')) void this.#state.saveSnapshot(this.#now);
     else void this.#state.flushJournal(this.#now);
     return logged;
+  }
+
+  #countCommand(): void {
+    const { journal, hashing } = this.#state.options;
+    this.#state.logged++;
+    if (journal !== undefined && hashing) this.hashesBeforeCommands.push(this.hash().slice(0, KEPT_HASH_DIGITS));
   }
 
   *#advance(limit: LabTime): Steps<boolean> {
@@ -333,7 +357,7 @@ export class ClusterRun {
     this.#advanceClockTo(at);
 
     if (this.#log.nextAt === at) {
-      this.#state.logged++;
+      this.#countCommand();
       yield* applyCommand(this.#state, this.#log.takeNext().command, at);
       return true;
     }

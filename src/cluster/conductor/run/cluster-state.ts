@@ -61,7 +61,8 @@ export interface ScheduledRestart {
 
 export class ClusterState {
   readonly options: RunOptions;
-  readonly executor: Executor;
+  /** Replaced once, if the run is handed over from a replay to workers. */
+  executor: Executor;
   /** The session number: 1 for a new cluster, incremented each time the same disks are reopened. */
   readonly session: number;
   readonly recorder: TraceRecorder;

@@ -47,7 +47,7 @@ function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actio
   }
   const target = event.target instanceof Element ? event.target : undefined;
   if ((event.ctrlKey || event.metaKey) && key === 'z' && dialog === undefined && !isTyping(target))
-    return () => void actions.undoLastAction();
+    return () => void (event.shiftKey ? actions.redoLastAction() : actions.undoLastAction());
   if (event.ctrlKey || event.metaKey || event.altKey || dialog !== undefined) return undefined;
   if (key === 'Escape') return escapeAction(target, actions);
   if (isTyping(target) || target?.closest('[role=dialog],[role=menu]')) return undefined;

@@ -29,7 +29,6 @@ import {
   unsavedReason,
   useRuns,
 } from '../../state/runs';
-import { useTeaching } from '../../state/teaching';
 import { useUiStore } from '../../state/ui-store';
 import { ReplayProgress } from './replay-progress';
 
@@ -113,12 +112,6 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const isSaved = run.record !== undefined && whyUnsaved === undefined;
   const hasOwnCluster = useRuns(hasUsedOwnCluster);
 
-  // After an Undo the user simply goes on. Students, however, still write to the cluster that the teacher has left.
-  const isTeaching = useTeaching((teaching) => teaching.isTeaching);
-  const hasWarning = whyUnsaved !== undefined || !isSame || skippedCommands.length > 0;
-  const isContinued = run.isUndo === true && run.isAutosaved;
-  if (isContinued && !hasWarning && !isTeaching && replay === undefined) return null;
-
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
       <GitBranch aria-hidden size="1rem" className="shrink-0 text-ink-2 max-sm:hidden" />
@@ -127,7 +120,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         title="Rename"
         value={name}
         maxLength={200}
-        onChange={(event) => changeRun(id, { name: event.target.value })}
+        onChange={(event) => changeRun(id, { name: event.target.value, isRecordKept: true })}
         onBlur={() => name.trim() === '' && changeRun(id, { name: id })}
         className="field-sizing-content max-w-72 min-w-16 truncate low:max-w-[24vw] max-sm:max-w-none max-sm:flex-1 max-sm:basis-1/2 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
@@ -166,7 +159,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         </Button>
       )}
       <BackButton run={run} />
-      {!isContinued && <IconButton icon={X} label="Close this run" onClick={() => void closeSafely(id)} />}
+      <IconButton icon={X} label="Close this run" onClick={() => void closeSafely(id)} />
       {run.mergeConclusion !== undefined && (
         <p className="basis-full wrap-anywhere">
           {run.mergeConclusion}{' '}

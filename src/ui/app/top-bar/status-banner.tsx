@@ -8,6 +8,7 @@ import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
+import { useUndoState } from '../../state/action-history';
 import { openDialog } from '../../state/ui-store';
 
 const PHASE_TITLES = {
@@ -25,7 +26,8 @@ export function StatusBanner({ canShare = false }: { readonly canShare?: boolean
   );
   const broken = useViewSelector(({ view }) => findBrokenNode(view));
   const { watching, replacing, takeOver } = usePage();
-  if (phase === 'closed' && replacing) return null;
+  const isRewinding = useUndoState((undo) => undo.isRewinding);
+  if (phase === 'closed' && (replacing || isRewinding)) return null;
   if (phase !== 'open') {
     return (
       <ErrorBanner

@@ -6,6 +6,7 @@ import type { MerkleSurvey, ReplicaPair } from '../../../lab/inspection/queries'
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription } from '../../../trace/story/sample-writes';
 import type { MerkleRoundView } from '../../../trace/views/views';
+import { actInTurn } from '../../actions/action-runner';
 import type { Actions } from '../../actions/actions';
 import { withoutPlayback } from '../../actions/sample-data';
 import { toast } from '../../browser/toast';
@@ -46,7 +47,7 @@ export async function addKeys(lab: ObservableLab, range: string): Promise<void> 
 
   const keys = [...inside, ...outside].slice(0, ADDED_KEYS);
   const write = () => withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, sampleDescription(key)))));
-  await playbackOf(lab).act({ kind: 'batch', name: 'add keys' }, write);
+  await actInTurn(lab, { kind: 'batch', name: 'add keys' }, write);
 }
 
 const SAMPLE_KEYS = 12;
@@ -77,7 +78,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
     const options = lab.view('versions').has(name) ? await contextOf(name) : {};
     return samples.put(name, name === key ? SAMPLE_STOCK : longValue(name), options);
   };
-  const options = await playbackOf(lab).act({ kind: 'batch', name: 'write sample keys' }, async () => {
+  const options = await actInTurn(lab, { kind: 'batch', name: 'write sample keys' }, async () => {
     await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
     return withoutPlayback(lab, contextOf(key));
   });

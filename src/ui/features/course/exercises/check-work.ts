@@ -26,6 +26,12 @@ export function captureStudentWork(lab: ObservableLab, { task, choice, variant, 
 
 let grading: AbortController | undefined;
 
+/** Drops the verdict on commands that are no longer those of the attempt. A solution that was saved stays. */
+export function forgetVerdict(run: string): void {
+  grading?.abort();
+  changeExercise(run, { check: undefined });
+}
+
 /** Repeats a check that has failed to run. */
 export function retryCheck(): void {
   const open = activeExercise();
@@ -49,7 +55,7 @@ export function followCluster(lab: ObservableLab, run: string): void {
     const open = activeExercise();
     const commands = lab.commandLog().length;
     if (open?.run !== run || open.pendingChoice !== undefined || commands === failedCommands) return;
-    if (open.check?.is === 'grading' || isGradeCurrent(lab, open)) return;
+    if (labOf(run) !== lab || open.check?.is === 'grading' || isGradeCurrent(lab, open)) return;
 
     const startedMs = performance.now();
     checkAttempt(lab, open).catch(() => {

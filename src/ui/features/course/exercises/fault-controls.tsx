@@ -9,6 +9,7 @@ import { useAllows } from '../../../session/use-screen';
 import { useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
 import { NodeMenuItems } from '../../../views/ring/cards/node-menu-items';
+import { RedoButton, UndoButton } from '../../../views/ring/controls/undo-buttons';
 
 /** In a small window, the buttons keep to one row, because a second would take the diagram's room. */
 const MAX_NODES_WITH_ARROWS = 6;
@@ -57,6 +58,8 @@ export function FaultControls() {
           </Button>
         </>
       )}
+      <UndoButton size="small" className="max-sm:hidden" />
+      <RedoButton size="small" className="max-sm:hidden" />
     </fieldset>
   );
 }

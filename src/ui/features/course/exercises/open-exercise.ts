@@ -18,10 +18,10 @@ import { type Enrolment, enrolmentsIn, findEnrolment } from '../../../state/enro
 import { reportOtherStudent } from '../../../state/history-student';
 import { openRuns } from '../../../state/open-run';
 import { assignmentRoute } from '../../../state/routes';
-import { labOf } from '../../../state/runs';
+import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { applyAssignedHintPolicy } from '../../teaching/assignments/hint-policy';
-import { captureStudentWork, followCluster } from './check-work';
+import { captureStudentWork, followCluster, forgetVerdict } from './check-work';
 import { isVariantOf, loadAttempt, loadSolution, ownEnrolmentOf, saveAttempt } from './saved-work';
 
 provideExerciseEffects({ load: loadExercise, save: saveWork });
@@ -92,10 +92,26 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       choose({ stage: task.exercise.show?.stage ?? 'ring', client: clients[0] ?? client });
       const key = task.personal?.key ?? task.exercise.variation?.key;
       if (key !== undefined) selectKeyAndFillForm(key);
-      reportCommands(lab, run);
-      followCluster(lab, run);
+      followRun(lab, run);
     };
     return { onShow };
+  });
+}
+
+/** Saves and checks the attempt from now on, also in the lab with which an Undo replaces this one. */
+function followRun(lab: ObservableLab, run: string): void {
+  reportCommands(lab, run);
+  followCluster(lab, run);
+
+  const unsubscribe = useRuns.subscribe(() => {
+    const next = labOf(run);
+    if (next === lab) return;
+
+    unsubscribe();
+    if (next === undefined) return;
+    forgetVerdict(run);
+    dispatch({ kind: 'CommandLogged', run });
+    followRun(next, run);
   });
 }
 

@@ -128,7 +128,8 @@ function clusterItems({ view, actions, canAct }: PaletteContext): readonly Palet
             run: () => {},
           },
         ]),
-    { label: 'Undo last fault or write', isCommon: true, key: 'u', disabled, run: () => void actions.undoLastAction() },
+    { label: 'Undo the last action', isCommon: true, key: 'u', disabled, run: () => void actions.undoLastAction() },
+    { label: 'Redo', disabled, run: () => void actions.redoLastAction() },
     { label: 'Add a node…', isCommon: true, words: ['join'], disabled, run: () => openDialog('add-node') },
     {
       label: 'New cluster…',

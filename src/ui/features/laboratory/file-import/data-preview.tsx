@@ -24,6 +24,7 @@ import { WorkProgress } from '../../../components/work-progress';
 import { useLab } from '../../../context/lab-context';
 import { useCanAct, usePage } from '../../../context/page-context';
 import { toValueInput } from '../../../format/values';
+import { asOneAction } from '../../../state/action-history';
 import { selectKeyAndFillForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { FormatField } from './format-field';
@@ -264,7 +265,8 @@ function useBulkPut(client: string, onStored: () => void) {
     if (first !== undefined) selectKeyAndFillForm(first.key);
 
     try {
-      const report = await putEntries(lab, client, entries, { signal, onProgress });
+      const name = `the import of ${countOf(entries.length, 'key')}`;
+      const report = await asOneAction(lab, name, () => putEntries(lab, client, entries, { signal, onProgress }));
       const summary = `${report.stored.toLocaleString('en')} of ${countOf(entries.length, 'key')} written.`;
       if (report.rejected.length > 0)
         setRejected({

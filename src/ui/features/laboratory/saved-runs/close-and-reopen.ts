@@ -68,9 +68,9 @@ export function offerReopen(closing: OpenRun, message: string): void {
 }
 
 /** An automatic record is continued. A run that the user saved stays as it is. */
-export function openSavedRun({ id, about }: SavedRun, options: Pick<OpenRunOptions, 'isUndo'> = {}): Promise<void> {
+export function openSavedRun({ id, about }: SavedRun): Promise<void> {
   const record = about?.isAutomatic ? { id, savedAt: about.savedAt } : undefined;
-  return reopen(() => loadSavedRun(id), { ...options, record, ...(about && { name: about.name }) });
+  return reopen(() => loadSavedRun(id), { record, ...(about && { name: about.name }) });
 }
 
 async function reopen(load: () => Promise<Run>, options: OpenRunOptions): Promise<void> {

@@ -5,7 +5,7 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../../../lab/runs/run-file';
 import { WatchedLab } from '../../../../lab/tabs/watched-lab';
 import { readStored, writeStored } from '../../../browser/local-storage';
-import { labOf, replayProgressOf, useRuns } from '../../../state/runs';
+import { labOf, onLabReplacement, replayProgressOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
 import { useViewChoices } from '../../../state/view-choices';
@@ -28,6 +28,13 @@ const logOf = (lab: ObservableLab): ViewLog => getOrInsert(logs, lab, () => ({ v
 /** Returns the views that were open in the lab, oldest first. There is at least one. */
 export const viewsOf = (lab: ObservableLab): readonly ViewChange[] => logOf(lab).views;
 
+/** Gives the lab of an Undo or a Redo the views that `old` had until then. */
+function continueViews(old: ObservableLab, lab: ObservableLab): void {
+  const views = viewsOf(old).filter(({ at }, i) => i === 0 || at < lab.now());
+  logs.set(lab, { views });
+  if (old === useRuns.getState().mainLab && lab.executor === 'workers') writeStored(STORAGE_KEY, views);
+}
+
 /** A run continues the views of its file or its parent, and the main cluster those from before the reload. */
 function earlierViews(lab: ObservableLab): readonly ViewChange[] {
   const { source, fork } = useRuns.getState().runs.find((run) => run.lab === lab) ?? {};
@@ -49,6 +56,7 @@ export function recordViews(): void {
   useUiStore.subscribe(recordSoon);
   useRuns.subscribe(recordSoon);
   useViewChoices.subscribe(recordSoon);
+  onLabReplacement(continueViews);
   record();
 }
 

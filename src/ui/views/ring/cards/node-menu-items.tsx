@@ -2,10 +2,9 @@
 import type { NodeId } from '../../../../base/ids';
 import type { Action } from '../../../../course/exercises/exercise';
 import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
-import { useActions, useLab, useView } from '../../../context/lab-context';
+import { useActions, useView } from '../../../context/lab-context';
 import { powerVerb } from '../../../selectors/node-conditions';
 import { useScreen } from '../../../session/use-screen';
-import { useHasEarlierDisk } from '../../../state/fault-history';
 import { type Dialog, openDialog, useUiStore } from '../../../state/ui-store';
 
 interface NodeMenuItemsProps {
@@ -18,8 +17,7 @@ interface NodeMenuItemsProps {
 
 export function NodeMenuItems({ node, hasDialogs = true, hasDetails = hasDialogs }: NodeMenuItemsProps) {
   const { view } = useView();
-  const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause, restoreEarlierDisk } = useActions();
-  const hasEarlierDisk = useHasEarlierDisk(useLab(), node);
+  const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const select = useUiStore((ui) => ui.select);
   const openNodeDialog = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
   const allowed = useScreen(({ actions }) => actions);
@@ -65,11 +63,6 @@ export function NodeMenuItems({ node, hasDialogs = true, hasDetails = hasDialogs
         </>
       )}
       {may('wipe') && <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>}
-      {may('wipe') && hasEarlierDisk && (
-        <ClusterActionMenuItem onSelect={() => void restoreEarlierDisk(node)}>
-          Restore its earlier disk
-        </ClusterActionMenuItem>
-      )}
       {hasDialogs && may('ring') && (
         <>
           <hr className="my-1 border-line" />

@@ -1,21 +1,19 @@
 // The actions on the whole cluster, in the picture's top right corner. Buttons that come and go stand at the far end,
 // so that the others keep their places.
 
-import { Scissors, Undo2 } from 'lucide-react';
+import { Scissors } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { countOf } from '../../../../base/text/count-of';
 import type { ClusterView } from '../../../../trace/views/views';
-import { lastWriteText } from '../../../actions/undo-action';
+import { redoLabel } from '../../../actions/undo-choice';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
-import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
+import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useViewControls } from '../../../context/view-controls';
-import { usePlayback } from '../../../playback/store';
 import { useAllows, useShows } from '../../../session/use-screen';
-import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
 import { boxStyle } from '../cards/card-text';
@@ -23,6 +21,7 @@ import type { LayerProps, Network } from '../cards/use-network';
 import type { Box } from '../geometry/label-placement';
 import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
+import { RedoButton, UndoButton, useUndo } from './undo-buttons';
 
 interface RingToolbarProps extends Omit<LayerProps, 'network'> {
   /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
@@ -33,17 +32,13 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const { isCompact, hosts, layout, mode } = frame;
   const hasRegions = mode === 'regions';
   const lab = useLab();
-  const { healAll, undoLastAction } = useActions();
+  const { healAll } = useActions();
   const { TrafficButton, compareLevels } = useViewControls();
   const select = useUiStore((ui) => ui.select); // a selected node gets a card
   const disabled = !useCanAct();
   const mayCut = useAllows('cut');
   const mayChangeRing = useAllows('ring');
-  const lastFault = useLastFault(lab);
-  const hasQueue = usePlayback(lab, ({ queue }) => queue.wait !== undefined); // then it is not known yet which is the last
-  useViewSelector(() => lab.commandLog().length); // a command can reach the log after its events have been drawn
-  const lastWrite = lastWriteText(lab);
-  const undoText = `Undo ${hasQueue ? 'the last action' : (lastFault ?? lastWrite)}`;
+  const undo = useUndo();
   const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
@@ -55,11 +50,13 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
-  const canUndo = lastFault !== undefined || (lastWrite !== undefined && isOwnRun);
   const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
+  const hasWrite = lab.commandLog().some(({ command }) => command.kind === 'Request' && command.request.op !== 'get');
+  const hasRedo = redoLabel(lab) !== undefined;
+  const hasUndo = isFull || hasCuts || hasRedo || (undo.label !== undefined && !hasOnlyRequests);
   const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
   const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
-  const offersCutting = hasRoomForTip && !disabled && lastWrite !== undefined && hasOnlyRequests && isHealthy;
+  const offersCutting = hasRoomForTip && !disabled && hasWrite && hasOnlyRequests && isHealthy && !hasRedo;
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
   const row = `ml-auto shrink-0 ${isSmall ? 'gap-1' : 'gap-2'}`;
 
@@ -75,6 +72,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
             <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
           </p>
         )}
+        <RedoButton {...look} />
         {mayCut && hasCuts && !network?.heal && (
           <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
             Heal
@@ -109,17 +107,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
             Partition
           </Button>
         )}
-        {(isFull || hasCuts || lastFault !== undefined) && (
-          <Button
-            {...look}
-            {...(canUndo && { title: undoText, 'aria-label': undoText })}
-            disabled={disabled || !canUndo}
-            onClick={() => void undoLastAction()}
-          >
-            {!isSmall && <Undo2 aria-hidden size="0.875rem" />}
-            Undo
-          </Button>
-        )}
+        {hasUndo && <UndoButton {...look} />}
         {hasTrafficButton && <TrafficButton {...look} />}
       </div>
     </>

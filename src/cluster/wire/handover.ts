@@ -1,0 +1,31 @@
+// What a rewind needs from the nodes' side: exact copies of their disks, and workers that take over from a replay.
+import type { NodeId } from '../../base/ids';
+import type { DiskCopy } from '../../storage/import-export/disk-copy';
+import type { Executor, NodeInput } from './executor';
+
+export interface Handover {
+  /** Passes an input of a replayed node to its worker, which repeats it on a memory disk and sends no messages. */
+  follow(node: NodeId, input: NodeInput): void;
+  /** Resolves when every worker has handled its inputs. */
+  catchUp(): Promise<void>;
+  /** Connects the workers to their databases and to each other. REQUIRES: the databases have the replayed disks. */
+  takeOver(): Promise<Executor>;
+}
+
+export interface NodeDiskCopy {
+  readonly node: NodeId;
+  /** Whether this is the corrupt disk that the node has set aside. */
+  readonly isQuarantined: boolean;
+  readonly copy: DiskCopy;
+}
+
+/** The databases of a cluster's nodes. REQUIRES: no node is running. */
+export interface StoredDisks {
+  /** Resolves to undefined if a disk exceeds its equal share of `maxBytes`. */
+  copyAll(maxBytes: number): Promise<readonly NodeDiskCopy[] | undefined>;
+  /** Leaves exactly these disks. It is not atomic, but can be repeated after an interruption. */
+  replaceAll(disks: readonly NodeDiskCopy[]): Promise<void>;
+}
+
+/** The size limit for the copies of all disks at the start of a session, uncompressed. */
+export const MAX_DISK_COPY_BYTES = 32 * 1024 * 1024;
