@@ -1,7 +1,7 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
 // [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
-// `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
+// `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -10,7 +10,7 @@ import { STAGES } from '../../src/base/view-names';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
 import { measureLargeRunFor, measureTenThousandNodes, measureThousandNodes } from './large-scenes';
-import { measureBareReplay, measureUndo } from './lecture-scenes';
+import { measureBareReplay, measureReopening, measureUndo } from './lecture-scenes';
 import {
   type Figures,
   measureClassSession,
@@ -142,8 +142,9 @@ if (wanted.includes('calls'))
     );
 if (wanted.includes('replay'))
   for (const [name, scene] of Object.entries(REPLAY_SCENES)) await compareVariants(name, variantPerCheckout(scene));
-if (wanted.includes('undo'))
-  await compareVariants('The end of a lecture', { ...variantPerCheckout(measureUndo), Node: measureBareReplay });
+if (wanted.includes('reopen'))
+  await compareVariants('The end of a lecture', { ...variantPerCheckout(measureReopening), Node: measureBareReplay });
+if (wanted.includes('undo')) await compareVariants('An Undo after ten lab minutes', variantPerCheckout(measureUndo));
 if (wanted.includes('launcher')) await compareVariants('A second npm run lab', variantPerCheckout(measureLauncher));
 if (wanted.includes('run-for'))
   await compareVariants('Three lab seconds of 10,000 nodes', variantPerCheckout(measureLargeRunFor));

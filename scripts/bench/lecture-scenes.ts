@@ -6,6 +6,7 @@ import type { Page } from 'playwright';
 import { root } from '../install.mjs';
 import { heapMegabytes } from './age-scenes';
 import { type Figures, withBenchPage } from './page-scenes';
+import { openPage } from './page-startup';
 import { measureLauncher } from './replay';
 
 const LECTURE = join(root, 'src/integration/fixtures/released/490dd679/runs/lecture.json');
@@ -26,9 +27,8 @@ const waitForRuns = (page: Page, count: number) =>
     { polling: 200 },
   );
 
-export const measureUndo = (checkout: string): Promise<Figures> =>
+export const measureReopening = (checkout: string): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
-    const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
     page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(address);
     await page.locator('[data-node][data-state=live]').first().waitFor();
@@ -44,22 +44,44 @@ export const measureUndo = (checkout: string): Promise<Figures> =>
       await waitForRuns(page, 2);
     });
 
-    await click('Put');
-    await click('Now'); // the lecture ends during a repair
-    await page.waitForTimeout(SETTLE_MS);
-    const undo = await measure(async () => {
-      const button = page.getByRole('button', { name: /^Undo the / });
-      const asksFirst = (await button.getAttribute('aria-label'))?.endsWith('…'); // as earlier releases do
-      await button.click();
-      if (asksFirst) await click('Continue from before the put');
-      await waitForRuns(page, 3);
-    });
+    return { 'CPU s to reopen': reopening.browser };
+  });
 
+const LECTURE_MINUTES = 10;
+
+/** Runs in the page. Each minute has a write and a read, and every third one a crash. */
+async function giveLecture(minutes: number): Promise<void> {
+  const lab = await window.ringside?.create();
+  if (lab === undefined) throw new Error('The page has no lab.');
+
+  for (let minute = 0; minute < minutes; minute++) {
+    await lab.client('phone').put(`item:${minute}`, { stock: minute });
+    await (minute % 3 === 1 ? lab.kill('n3') : lab.start('n3'));
+    await lab.client('laptop').get(`item:${minute}`);
+    await lab.runFor(60_000);
+  }
+  await lab.put('typo', 1);
+  await lab.play();
+}
+
+/** Times an Undo in the user's own cluster, from the click to its notice, beside the start of the same page. */
+export const measureUndo = (checkout: string): Promise<Figures> =>
+  withBenchPage(checkout, async ({ page, address, measure }) => {
+    page.setDefaultTimeout(TIMEOUT_MS);
+    const start = await openPage(page, address);
+    await page.evaluate(giveLecture, LECTURE_MINUTES);
+    await page.waitForTimeout(SETTLE_MS);
+
+    const button = await page.getByRole('button', { name: 'Undo the put of “typo”' }).elementHandle();
+    const undo = await measure(async () => {
+      await button?.dispatchEvent('click');
+      await page.waitForFunction(() => document.querySelector('[data-sonner-toaster]')?.textContent.includes('Undone'));
+    });
     return {
-      'CPU s to reopen': reopening.browser,
+      'ms to start the page': start['five live nodes drawn'],
+      'ms to undo': undo.wall * 1000,
       'CPU s to undo': undo.browser,
       'CPU s to undo, main thread': undo.main,
-      's to undo': undo.wall,
       'MB of heap after Undo': await heapMegabytes(page),
     };
   });
