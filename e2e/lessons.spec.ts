@@ -6,9 +6,20 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { button, solveStep } from './support/chapter-steps';
 import { pointer } from './support/input-devices';
-import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } from './support/lab-page';
+import {
+  client,
+  inPage,
+  openPage,
+  openQuiet,
+  operations,
+  putByHand,
+  showTab,
+  viewTab,
+  waitForWorkspace,
+} from './support/lab-page';
 import { watchCanvases } from './support/readable';
 import { cardFontPx, LAPTOP, ringDiameter } from './support/ring-size';
+import { runsButton } from './support/runs';
 import { storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
 import { expectReadable, WINDOW_SIZES } from './support/window-sizes';
@@ -244,5 +255,43 @@ test.describe('on a laptop screen', () => {
     await expect(page.getByRole('region', { name: 'Your lesson' })).toBeHidden();
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
     expect((await stage(page).boundingBox())?.width).toBeGreaterThan(LAPTOP.width / 2);
+  });
+});
+
+test.describe('a write survives a reload', () => {
+  test.use({ simulated: true });
+
+  async function putAndReload(page: Page): Promise<void> {
+    await putByHand(page, 'mine', 'kept');
+    await expect(operations(page).last()).toContainText(/mine.*ok/);
+    await waitForWorkspace(page);
+    await page.reload();
+  }
+
+  async function expectWrite(page: Page): Promise<void> {
+    await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('Saved automatically.');
+    expect(await inPage(page, async (lab) => (await lab.get('mine')).siblings)).toEqual(['kept']);
+  }
+
+  test('in the cluster that the demo hands over', async ({ page }) => {
+    await page.goto('/#lesson=demo/99');
+    await expect(page.getByText('You now control this cluster')).toBeVisible();
+    await putAndReload(page);
+    await expectWrite(page);
+  });
+
+  test('in the copy of a step’s cluster, while the lesson returns to that step', async ({ page }) => {
+    await page.goto('/#lesson=crdt-counter/3');
+    await press(page, 'Open the lab');
+    await putAndReload(page);
+    await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('3 / 4');
+
+    await page.evaluate(() => location.assign('#cluster'));
+    await runsButton(page).click();
+    await page
+      .getByRole('menu')
+      .getByText(/^Branch/)
+      .click();
+    await expectWrite(page);
   });
 });

@@ -161,7 +161,8 @@ function isActiveLessonLink(hash: string): boolean {
 /** Opens a lesson or a run that is encoded entirely in the link. */
 async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boolean> {
   const open = useRuns.getState().runs.find(({ route, activity }) => route === hash && activity === undefined);
-  if (open !== undefined) {
+  // A saved copy of a lesson's cluster has the lesson's address.
+  if (open !== undefined && !/[#&]own-lesson=/.test(hash)) {
     showRun(open.id);
     return true;
   }

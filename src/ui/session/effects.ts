@@ -18,7 +18,7 @@ import { openRuns } from '../state/open-run';
 import { closeRun, labOf, setRunRoute, showRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { type ActiveLesson, attemptsId, attemptsKey, progressNameOf, stepRoute } from './active-lesson';
-import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
+import { advanceRunsTo, keepFromNextCommand, stopNarrator, truncateRun, withMoves } from './lesson-runs';
 import { settleLoad } from './loads';
 import type { Dispatch, Effect, EffectOf } from './messages';
 
@@ -90,6 +90,8 @@ async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
       return showRun(effect.run);
     case 'PlayRun':
       return startPlaying(labOf(effect.run));
+    case 'KeepRun':
+      return keepFromNextCommand(effect);
     case 'CloseRuns':
       return closeRun(...effect.runs);
     case 'SetAddress':

@@ -4,7 +4,9 @@ import { type PreparedLesson, startNarrator } from '../../course/lessons/narrati
 import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { Run } from '../../lab/runs/run-file';
-import { labOf } from '../state/runs';
+import { IS_EMBED } from '../browser/embedding';
+import { changeRun, labOf, setRunRoute } from '../state/runs';
+import type { EffectOf } from './messages';
 
 /** Stays alive between moves, so that a rerun starts at once. */
 let narrator: ReturnType<typeof startNarrator> | undefined;
@@ -40,4 +42,23 @@ export function advanceRunsTo(
   advanceQueue = reached.catch(() => undefined);
   // Leaving the lesson closes its labs, which rejects a pending advance.
   return reached.catch((thrown: unknown) => (labOf(run) === undefined ? undefined : Promise.reject(thrown)));
+}
+
+/**
+ * Saves a lesson's run, or a copy of it, once the user has given it a command. A reload then returns to the run, or to
+ * the lesson's step if the run keeps that address.
+ */
+export function keepFromNextCommand({ run, keepsAddress }: EffectOf<'KeepRun'>): void {
+  const lab = labOf(run);
+  if (lab === undefined || IS_EMBED) return;
+
+  const safeCommands = lab.commandLog().length;
+  const keepIfChanged = (): void => {
+    if (lab.commandLog().length === safeCommands) return;
+
+    for (const stop of subscriptions) stop();
+    changeRun(run, { isAutosaved: true, safeCommands });
+    if (!keepsAddress) setRunRoute(run, '');
+  };
+  const subscriptions = [lab.on('events', keepIfChanged), lab.on('status', keepIfChanged)];
 }

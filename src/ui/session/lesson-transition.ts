@@ -200,7 +200,13 @@ export class LessonTransition {
 
   private handOverCluster(): void {
     if (!this.isShown || !isLessonFinished(this.lesson)) return;
-    this.effects.push({ kind: 'Seek', position: 'live' }, { kind: 'PlayRun', run: this.lesson.run });
+
+    const { run } = this.lesson;
+    this.effects.push(
+      { kind: 'KeepRun', run, keepsAddress: false },
+      { kind: 'Seek', position: 'live' },
+      { kind: 'PlayRun', run },
+    );
   }
 
   // Preparing a change: rerun the task if there are moves, load the step's recording, then show it
@@ -386,7 +392,11 @@ export class LessonTransition {
 
     // The branch takes the step's address, so that a reload returns to the step.
     this.activity = { ...this.activity, experimentRun: run };
-    this.effects.push({ kind: 'SetAddress', run, route: stepRoute(this.lesson) }, { kind: 'PlayRun', run });
+    this.effects.push(
+      { kind: 'SetAddress', run, route: stepRoute(this.lesson) },
+      { kind: 'KeepRun', run, keepsAddress: !isLessonFinished(this.lesson) },
+      { kind: 'PlayRun', run },
+    );
   }
 
   private resume(): void {

@@ -91,6 +91,8 @@ export type Effect =
   | { kind: 'Animate'; run: string; from: LabTime; to: LabTime; slowness: number; captions: NarratedStep['captions'] }
   | { kind: 'ShowScene'; scene: Scene; step: NarratedStep }
   | { kind: 'ShowRun' | 'PlayRun'; run: string }
+  /** From the user's first command on, the run is saved as a branch is. */
+  | { kind: 'KeepRun'; run: string; keepsAddress: boolean }
   | { kind: 'CloseRuns'; runs: readonly string[] }
   /** Changes the address that reopens a run. Results in `RouteChanged` if the run is displayed. */
   | { kind: 'SetAddress'; run: string; route: string }

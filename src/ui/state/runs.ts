@@ -55,7 +55,7 @@ export interface OpenRun extends PageRun {
   /** The run as it was opened, without the commands given since. */
   readonly source: Run;
   readonly origin: Origin;
-  /** Whether the commands given to this run are saved. Those of lessons, exercises, their branches and embeds are not. */
+  /** Whether the commands given to this run are saved. Those of a lesson's steps, exercises, their branches and embeds are not. */
   readonly isAutosaved: boolean;
   /** How many of its commands were written to `record`, or else are in its source. See also `isSafeToClose`. */
   readonly safeCommands: number;
