@@ -28,6 +28,20 @@ export const currentUrl = (): string => location.origin + location.pathname + lo
 /** The absolute URL of the page at `hash`, without this visit's query string. */
 export const pageUrl = (hash = ''): string => location.origin + location.pathname + hash;
 
+/**
+ * Whether a page of another host is around this frame, so that the browser may keep its storage apart. A page cannot
+ * tell which hosts count as one site, so another subdomain counts as another site.
+ */
+export function isFramedByOtherSite(): boolean {
+  try {
+    // Without `ancestorOrigins`, only a top page of this origin can be read.
+    const origins = [...(location.ancestorOrigins ?? [window.top?.origin])];
+    return origins.some((origin) => new URL(origin).hostname !== location.hostname);
+  } catch {
+    return true; // the origin is hidden
+  }
+}
+
 export const queryParameter = (name: string): string | undefined =>
   isInBrowser ? (new URLSearchParams(location.search).get(name) ?? undefined) : undefined;
 

@@ -4,7 +4,7 @@ import { toast } from './toast';
 
 const DOWNLOAD_START_MS = 1000;
 
-export const isFramed = (): boolean => window.parent !== window;
+const isFramed = (): boolean => window.parent !== window;
 
 const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
   toast.error(

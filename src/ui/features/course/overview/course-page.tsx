@@ -12,6 +12,7 @@ import { lazyComponent } from '../../../browser/lazy-component';
 import { withErrorToast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { FileButton } from '../../../components/fields';
+import { FrameNotice } from '../../../components/frame-notice';
 import { PageHeader } from '../../../components/page-header';
 import { Popover } from '../../../components/popover';
 import {
@@ -67,6 +68,7 @@ export function CoursePage() {
           A shop outgrows its server. In thirteen chapters, a little over an hour in all, you break its store and fix
           it. Each chapter runs a real cluster in your browser, and no data leaves your machine.
         </p>
+        <FrameNotice className="mt-4" advice="To take your progress along, export it here and import it in the tab." />
         <StudentAssignments />
         <ReviewOffer />
         <CoursePath next={next}>

@@ -16,8 +16,8 @@ import {
   type Work,
   workHashes,
 } from '../../../../course/assignments/submission';
-import { redirect } from '../../../browser/address';
-import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
+import { isFramedByOtherSite, redirect } from '../../../browser/address';
+import { reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError, withErrorToast } from '../../../browser/toast';
@@ -144,7 +144,7 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
   return (
     <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restoreFromFile(files)}>
       <Alert text={error} className="text-warn" />
-      {assignment !== undefined && isFramed() && <OwnTabOffer assignment={assignment} />}
+      {assignment !== undefined && isFramedByOtherSite() && <OwnTabOffer assignment={assignment} />}
       {assignment !== undefined && showsForm && (
         <StudentForm
           student={enrolment?.student}

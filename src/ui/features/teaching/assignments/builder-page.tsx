@@ -32,6 +32,7 @@ import { scrollIntoViewRef } from '../../../browser/reveal';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { Button } from '../../../components/button';
 import { Checkbox, FileButton, Input, Select } from '../../../components/fields';
+import { FrameNotice } from '../../../components/frame-notice';
 import { IconButton } from '../../../components/icon-button';
 import { clearTaskSource, useTaskSource } from '../../../state/design-task-source';
 import { GRADING_ROUTE } from '../../../state/routes';
@@ -86,6 +87,7 @@ function BuilderPage() {
 
   return (
     <PageFrame title="Build an assignment" onDrop={({ files }) => openAssignmentFile(files)}>
+      <FrameNotice advice="To take your draft along, save it as a file and open that in the tab." />
       <div className="flex flex-wrap gap-2">
         <Button onClick={() => replaceDraft(emptyAssignment(randomId()))}>Start a new assignment</Button>
         <FileButton label="Open an assignment file" onFiles={openAssignmentFile} />

@@ -9,6 +9,7 @@ import { submissionText } from '../../../../course/assignments/submission';
 import { pageUrl } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
+import { frameStorageText } from '../../../components/frame-notice';
 import { findEnrolment } from '../../../state/enrolments';
 import { PANEL_CLASS } from './page-frame';
 import { collectWork, ownedBy } from './student-work';
@@ -63,7 +64,7 @@ export function OwnTabOffer({ assignment }: { readonly assignment: Assignment })
       <p>
         {hasMoved
           ? 'Continue in the new tab. Work that you do there does not appear in this frame.'
-          : 'This assignment is in a frame of another page. Safari deletes a frame’s work when it quits, and other browsers keep it apart from your tabs.'}
+          : frameStorageText('assignment')}
       </p>
       <Button onClick={() => setTab(window.open(url))}>Open in its own tab</Button>
       {tab !== undefined && (
