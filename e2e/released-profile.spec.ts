@@ -286,6 +286,7 @@ for (const release of ['490dd679', 'bd2fd933', '10f0e110'])
       await expect(page.getByText('quince').first()).toBeVisible();
       await page.goto(origin + new URL(link).hash);
       await expect(page.getByText('Student C')).toBeVisible();
+      await expect(page.getByText('cannot read some of your saved work')).toHaveCount(0);
       await close();
     });
   });

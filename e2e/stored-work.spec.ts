@@ -3,6 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { serve } from '../src/cli/serve.mjs';
+import { startHostSite } from './support/host-site';
 import { inPage } from './support/lab-page';
 import { asksBeforeClosing, logInAgain, storedWork } from './support/stored-work';
 import { expect, ownOrigins, test } from './support/test';
@@ -183,4 +184,67 @@ test('typing survives a reload before it is saved, and the tab asks only after a
   await button(page, 'Show the other').click();
   await expect(titleOf(page)).toHaveValue('Typed');
   expect(await asksBeforeClosing(page)).toBe(false);
+});
+
+const NEWER_DRAFT = {
+  value: { format: 'ringside-assignment', version: 99, id: 'a', title: 'Newer', items: [{ kind: 'quiz' }] },
+  applied: [],
+  displaced: [],
+};
+
+for (const [version, notice] of [
+  [1, 'cannot read some of your saved work (assignment draft)'],
+  [2, 'saved by a newer version of Ringside. Reload'],
+] as const)
+  test(`a newer draft in version ${version} of the database is kept, and so is new work`, async ({ page }) => {
+    await page.goto('/#assign');
+    await titleOf(page).fill('Old');
+    await expect.poll(() => storedWork(page, 'assignment-draft')).toContain('Old');
+    await page.evaluate(
+      async (newer) => {
+        const opening = indexedDB.open('ringside-work', newer.version);
+        await new Promise((resolve) => opening.addEventListener('success', resolve));
+        const writing = opening.result.transaction('documents', 'readwrite');
+        writing.objectStore('documents').put(newer.draft, 'assignment-draft');
+        await new Promise((resolve) => writing.addEventListener('complete', resolve));
+      },
+      { version, draft: NEWER_DRAFT },
+    );
+
+    await page.reload();
+    await expect(page.getByText(notice).first()).toBeVisible();
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
+    const { documents } = JSON.parse(readFileSync(await file.path(), 'utf8'));
+    expect(documents).toContainEqual({ key: 'assignment-draft', stored: NEWER_DRAFT });
+
+    await titleOf(page).fill('Mine');
+    await page.reload();
+    await expect(titleOf(page)).toHaveValue('Mine');
+    await expect(page.getByText('storage is full or blocked')).toHaveCount(0);
+    expect(JSON.parse(await storedWork(page, 'assignment-draft'))).toEqual(NEWER_DRAFT);
+  });
+
+test('only a frame of another site says that its work is kept apart', async ({ page, baseURL }) => {
+  const site = await startHostSite();
+  const frame = page.frameLocator('iframe');
+  const notice = frame.getByRole('region', { name: 'Frame' });
+  try {
+    for (const [host, notices] of [
+      ['127.0.0.1', 1],
+      ['localhost', 0],
+    ] as const) {
+      await page.goto(site.publish(`<iframe src="${baseURL}#assign" width=900 height=700></iframe>`, host));
+      for (const [hash, heading] of [
+        ['#assign', 'Build an assignment'],
+        ['#lessons', 'How a distributed key-value store works'],
+        [HOMEWORK, /^(?!How a)/],
+      ] as const) {
+        await frame.locator('body').evaluate((_, to) => location.assign(to), hash);
+        await expect(frame.getByRole('heading', { level: 1, name: heading })).toBeVisible();
+        await expect(notice.getByRole('button', { name: 'Open in its own tab' })).toHaveCount(notices);
+      }
+    }
+  } finally {
+    site.close();
+  }
 });

@@ -43,3 +43,23 @@ export async function drainObsoleteDatabase(
   }
   await deleteDB(name);
 }
+
+export interface StoredRecord {
+  readonly key: IDBValidKey;
+  readonly stored: unknown;
+}
+
+/** Returns the records of each object store, whatever the database's version. */
+export async function readDatabase(name: string): Promise<Record<string, readonly StoredRecord[]>> {
+  const database = await openDB(name);
+  try {
+    const stores = [...database.objectStoreNames].map(async (storeName) => {
+      const { store } = database.transaction(storeName);
+      const [keys, values] = await Promise.all([store.getAllKeys(), store.getAll()]);
+      return [storeName, keys.map((key, i) => ({ key, stored: values[i] }))] as const;
+    });
+    return Object.fromEntries(await Promise.all(stores));
+  } finally {
+    database.close();
+  }
+}

@@ -13,11 +13,11 @@ export function createRecordStore<T>(connect: () => Promise<IDBPDatabase>, store
     return records.map((record) => schema.safeParse(record).data).filter((record) => record !== undefined);
   };
 
-  /** Reads and replaces a record in one transaction, so that no other tab can write in between. */
+  /** Reads and replaces a record in one transaction. Rejects if the record is damaged, and leaves it as it is. */
   async function update(key: string, change: (stored: T | undefined) => T): Promise<T> {
     const transaction = (await connect()).transaction(store, 'readwrite', { durability: 'strict' });
     const put = async (): Promise<T> => {
-      const record = change(schema.safeParse(await transaction.store.get(key)).data);
+      const record = change(schema.optional().parse(await transaction.store.get(key)));
       const request = transaction.store.put(record, key);
       transaction.commit(); // completes even if the page unloads now
       await request;

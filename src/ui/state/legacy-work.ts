@@ -25,7 +25,7 @@ let migration: Promise<void> | undefined;
 
 export async function readLegacyCode(name: string): Promise<LegacyCode | undefined> {
   migration ??= drainObsoleteDatabase('ringside-code', 'code', async (key, record) => {
-    oldestCode.set(key, codeSchema.safeParse(record).data);
+    oldestCode.set(key, codeSchema.parse(record)); // a damaged record keeps its database
     await code.update(key, (stored) => ({ ...oldestCode.get(key), ...stored }));
   }).catch(() => undefined); // the next page load tries again
 

@@ -1,4 +1,4 @@
-// The stored draft lesson. The editor validates the lesson itself, so that a student's page need not load that code.
+// The stored draft lesson. The code that validates it is loaded only if there is one, so a student's page never needs it.
 import { z } from 'zod';
 import { textDigest } from '../../base/sha256';
 import { isEqual, WorkDocument } from './work-document';
@@ -9,6 +9,10 @@ export const storedLessonDraft = new WorkDocument<z.output<typeof draftSchema>>(
   name: 'lesson-draft',
   schema: draftSchema,
   empty: { isEdited: false },
+  async loadReader() {
+    const editing = await import('../../course/lessons/editing/draft');
+    return (draft) => (draft.lesson === undefined || editing.draftSchema.safeParse(draft).success ? draft : undefined);
+  },
   merge: (stored, changed, base) => (!stored.isEdited || isEqual(stored.lesson, base.lesson) ? changed : undefined),
 });
 

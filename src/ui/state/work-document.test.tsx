@@ -1,6 +1,6 @@
 // The work store on the browser's IndexedDB. A new WorkDocument is what a new visit creates.
 // @module-tag long
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { page } from 'vitest/browser';
 import { z } from 'zod';
 import { textDigest } from '../../base/sha256';
@@ -12,11 +12,12 @@ import { DRAFT_KIND } from '../features/teaching/assignments/draft';
 import { nextQuestion } from '../features/teaching/assignments/identity';
 import { collectWork, enrol, ownedBy, updatedEnrolment } from '../features/teaching/assignments/student-work';
 import { mount } from '../testing/mount';
-import { markLessonDone } from './course-progress';
+import { markLessonDone, storedProgress } from './course-progress';
 import { findEnrolment, saveEnrolments, signIn, storedStudents } from './enrolments';
+import { storedLessonDraft } from './lesson-draft';
 import { assignmentRoute } from './routes';
 import { type DocumentKind, WorkDocument } from './work-document';
-import { codeDocuments, practiceDocument } from './work-store';
+import { codeDocuments, documentName, practiceDocument } from './work-store';
 
 async function visit<T>(kind: DocumentKind<T>): Promise<WorkDocument<T>> {
   const work = new WorkDocument(kind);
@@ -140,4 +141,106 @@ it('continues an attempt from a computer whose clock is ahead', async () => {
   await work.add({ attempt: { exercise: 'older file', hints: 0, savedAtMs: 1 } });
 
   expect((await work.refresh()).attempt?.exercise).toBe('continued');
+});
+
+describe('a record that cannot be read in full', () => {
+  const connect = lazyDatabase('ringside-work', 1, ['documents', 'legacy']);
+  const recordOf = (value: unknown) => ({ value, applied: [], displaced: [] });
+  const put = async (key: IDBValidKey, record: unknown) => (await connect()).put('documents', record, key);
+  const get = async (key: IDBValidKey): Promise<unknown> => (await connect()).get('documents', key);
+  const listKind = (
+    name: string,
+    schema = z.object({ items: z.array(z.string()) }),
+  ): DocumentKind<{ items: string[] }> => ({
+    name,
+    schema,
+    empty: { items: [] },
+    merge: (stored, changed) => ({ items: [...new Set([...stored.items, ...changed.items])] }),
+  });
+
+  it.each([
+    ['invalid', recordOf({ items: 7 }), []],
+    ['text', 'damaged', []],
+    ['extended', recordOf({ items: ['pen'], owner: 'Ann' }), ['pen']],
+    ['displaced', { ...recordOf({ items: ['pen'] }), displaced: [{ items: 7 }] }, ['pen']],
+    ['annotated', { ...recordOf({ items: ['pen'] }), history: ['cap'] }, ['pen']],
+  ])('stays as it is, while work goes on from its readable part: %s', async (name, record, readable) => {
+    await put(name, record);
+    await mount(null);
+
+    await (await visit(listKind(name))).add({ items: ['ink'] });
+    await (await visit(listKind(name))).add({ items: ['nib'] });
+
+    await expect
+      .element(page.getByText(new RegExp(`cannot read some of your saved work .*${name}`)).first())
+      .toBeInTheDocument();
+    expect((await visit(listKind(name))).value).toEqual({ items: [...readable, 'ink', 'nib'] });
+    expect(await get(name)).toEqual(record);
+    expect(await get([name, 2])).toBeUndefined();
+  });
+
+  it('is not overwritten by a tab that was already open, and neither is a second one', async () => {
+    const work = await visit(listKind('open'));
+    await work.add({ items: ['pen'] });
+    await put('open', recordOf('newer'));
+    await put(['open', 1], recordOf('newest'));
+
+    work.set({ items: ['pen', 'ink'] });
+    await work.refresh();
+    expect([await get('open'), await get(['open', 1])]).toEqual([recordOf('newer'), recordOf('newest')]);
+    expect((await visit(listKind('open'))).value).toEqual({ items: ['pen', 'ink'] });
+  });
+
+  it('is merged with the later work by a release that can read it', async () => {
+    const older = listKind('upgraded', z.object({ items: z.array(z.string().max(3)) }));
+    await put('upgraded', recordOf({ items: ['paper'] }));
+    await (await visit(older)).add({ items: ['ink'] });
+
+    await (await visit(listKind('upgraded'))).add({ items: ['nib'] });
+    expect(await get('upgraded')).toMatchObject({ value: { items: ['paper', 'ink', 'nib'] } });
+    expect(await get(['upgraded', 1])).toBeUndefined();
+  });
+
+  it('may be a change that a closing tab has left behind', async () => {
+    const left = JSON.stringify([{ id: 'a', base: 1, value: 2 }]);
+    localStorage.setItem('ringside.pending/left', left);
+
+    await (await visit(listKind('left'))).add({ items: ['ink'] });
+    expect(localStorage.getItem('ringside.pending/left')).toBe(left);
+  });
+
+  it('may hold a lesson that the editor cannot open', async () => {
+    const record = recordOf({ lesson: { format: 'ringside-lesson', version: 99 }, sources: [], isEdited: true });
+    await put('lesson-draft', record);
+    expect(await storedLessonDraft.refresh()).toEqual({ isEdited: false });
+
+    for (const title of ['M', 'My']) {
+      storedLessonDraft.set({ lesson: { title }, isEdited: true });
+      await storedLessonDraft.refresh();
+    }
+    expect(await get('lesson-draft')).toEqual(record);
+    expect(await get(['lesson-draft', 1])).toMatchObject({ value: { lesson: { title: 'My' } } });
+  });
+
+  it('may hold an attempt that cannot be opened', async () => {
+    const key = `${documentName('exercise', 'exercise=two-truths')}@newer`;
+    const record = recordOf({ attempt: { exercise: '{"version":99}', hints: 0, savedAtMs: 1 } });
+    await put(key, record);
+
+    await practiceDocument('newer', 'exercise=two-truths').add({
+      attempt: { exercise: 'mine', hints: 0, savedAtMs: 2 },
+    });
+    expect(await get(key)).toEqual(record);
+    expect(await get([key, 1])).toMatchObject({ value: { attempt: { exercise: 'mine' } } });
+  });
+
+  it('is not one that has former names, or lacks newer fields', async () => {
+    const predictions = { 'merkle-trees/3': { answers: 1, isRight: true } };
+    await put('progress@former', recordOf({ lessons: ['copies'], exercises: {}, predictions }));
+
+    await storedProgress.of('former').add({ lessons: ['demo'], exercises: {}, tasks: {}, predictions: {} });
+    expect(await get('progress@former')).toMatchObject({
+      value: { lessons: expect.arrayContaining(['replication', 'demo']) },
+    });
+  });
 });

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
+import { tryIgnoringLabError } from '../../base/lab-error';
 import { textDigest } from '../../base/sha256';
 import { tryParseJson } from '../../base/text/json-text';
 import { isSameId } from '../../course/assignments/student-id';
@@ -51,6 +52,14 @@ const exerciseKind = (link: string): DocumentKind<ExerciseWork> => ({
   name: documentName('exercise', link),
   schema: exerciseSchema,
   empty: {},
+  async loadReader() {
+    const { parseResultFile } = await import('../../course/grading/result-file');
+    const opens = (text = '') => tryIgnoringLabError(() => parseResultFile(text)) !== undefined;
+    return ({ attempt, solution }) => ({
+      attempt: opens(attempt?.exercise) ? attempt : undefined,
+      solution: opens(solution?.result) ? solution : undefined,
+    });
+  },
   merge(stored, { attempt, solution }, base) {
     // An attempt that continues the stored one is later, even if that came from a computer whose clock is ahead.
     const isLater =
