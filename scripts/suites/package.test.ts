@@ -31,6 +31,7 @@ import { bundledPackageNames } from '../build.mjs';
 import { root } from '../install.mjs';
 import { codeBlocksOf, completeProgram } from '../manual/code-blocks';
 import { killProcessGroup, OWN_PROCESS_GROUP } from '../test/kill-processes.mjs';
+import { hasCouchDb, LOGIN, startCouchDb } from './databases/couchdb-server';
 
 const MAX_PACKAGES = 12;
 /** esbuild, which tsx needs, has a binary of 11 MB. */
@@ -269,6 +270,48 @@ test('the CLI debugs a function with its imports, and the page follows a saved f
   await shows('Not as expected');
   server.kill();
   await shows('The debug command has stopped');
+});
+
+test.runIf(hasCouchDb() || process.env.CI === 'true')('the debugger’s page stores nothing of a database', async () => {
+  const couch = await startCouchDb();
+  onTestFinished(couch.stop);
+  const leaves = ['a', 'b'].map((hash) => ({ _rev: `2-${hash}`, _revisions: { start: 2, ids: [hash, 'f'] } }));
+  const docs = ['private-1', 'private-2'].flatMap((_id) =>
+    [{ _rev: '1-f' }, ...leaves].map((ids) => ({ _id, ...ids, title: `private ${ids._rev}` })),
+  );
+  await couch.send('PUT', 'notes');
+  for (const doc of docs) await couch.send('POST', 'notes/_bulk_docs', { new_edits: false, docs: [doc] });
+
+  writeFileSync(join(home, 'keep.mjs'), 'export const merge = (local, remote) => local;');
+  const options = { cwd: home, env: { ...env, ...LOGIN }, extendEnv: false, reject: false, ...OWN_PROCESS_GROUP };
+  const server = execa(command, ['debug', 'keep.mjs', '--couchdb', `${couch.origin}/notes`, '--port', '0'], options);
+  onTestFinished(() => killProcessGroup(server));
+  const browser = await chromium.launch(pageLaunchOptions());
+  onTestFinished(() => browser.close());
+
+  const page = await browser.newPage();
+  page.setDefaultTimeout(90_000);
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  const showVersionsOf = async (key: string) => {
+    await page.getByText(`Read "${key}"`).waitFor({ state: 'attached' });
+    await page.getByText('Versions and Expected').click();
+  };
+  await page.goto(await addressIn(server.stdout));
+  await showVersionsOf('private-1');
+  await field('Expected').fill('{ "title": "private result" }');
+  const list = page.getByRole('region', { name: 'Conflicts' });
+  await list.getByRole('button', { expanded: false }).first().click();
+  await list.getByText('private-2').first().click();
+  await page.getByText('Restore your previous work').waitFor();
+  await page.reload();
+  await showVersionsOf('private-1');
+  expect(await field('Local').inputValue()).toContain('private 2-b');
+
+  // The reload has saved all that was pending.
+  const stored = JSON.stringify(await page.context().storageState({ indexedDB: true }));
+  const ofTab = await page.evaluate('JSON.stringify([sessionStorage, history.state])');
+  expect(stored).toContain('"conflict"');
+  expect(stored + ofTab).not.toContain('private');
 });
 
 test('the CLI hosts a live class', async () => {

@@ -43,6 +43,8 @@ const formSchema = z.object({
   isEdited: z.boolean().default(true),
   /** Tells the user which key and format the last import read. */
   note: z.string(),
+  /** Set if the versions are documents of a running database, which must not be stored. */
+  isFromDatabase: z.boolean().optional(),
 });
 type ConflictForm = z.output<typeof formSchema>;
 
@@ -79,7 +81,7 @@ interface FormState extends ConflictForm {
   readonly folder?: ProjectFolder | undefined;
 }
 
-const workSchema = z.object({ form: formSchema.catch(STARTER), replaced: z.array(formSchema).readonly().catch([]) });
+const workSchema = z.object({ form: formSchema, replaced: z.array(formSchema).readonly() });
 type Work = z.output<typeof workSchema>;
 
 /** Each tab has its own form. What another tab has saved meanwhile becomes earlier work. */
@@ -97,7 +99,10 @@ const storedWork = new WorkDocument<Work>({
   schema: workSchema,
   empty: { form: STARTER, replaced: [] },
   merge: mergeWork,
-  fromLegacy: ([form, replaced]) => ({ form, replaced }),
+  fromLegacy: ([form, replaced]) => ({
+    form: formSchema.catch(STARTER).parse(form),
+    replaced: z.array(formSchema).catch([]).parse(replaced),
+  }),
   isPerTab: true,
 });
 
@@ -119,8 +124,19 @@ export const useConflictForm = create<FormState>()(() => ({
   shownFile: '',
 }));
 
+/** Of a form with a database's documents, only the function and the data model are stored. */
+function storedPartOf({ isFromDatabase, ...form }: ConflictForm): ConflictForm {
+  if (!isFromDatabase) return form;
+
+  const isEdited = form.isEdited && (form.model !== '' || isOwnCode(form.code));
+  return { ...form, base: '', siblings: ['', ''], expected: '', note: '', isEdited };
+}
+
 useConflictForm.subscribe((state, before) => {
-  storedWork.set({ form: formSchema.parse(state), replaced: state.replaced });
+  storedWork.set({
+    form: storedPartOf(formSchema.parse(state)),
+    replaced: state.replaced.map(storedPartOf).filter((one) => one.isEdited),
+  });
 
   const hasNewCode = state.code !== before.code || state.call !== before.call || state.imports !== before.imports;
   if (!hasNewCode || state.generation !== useClusterConflict.getState().conflict?.generation) return;
@@ -179,6 +195,7 @@ export function replaceForm(next: Partial<ConflictForm>): void {
     code: now.code === STARTER.code ? undefined : now.code,
     expected: '',
     observed: undefined,
+    ...('siblings' in next && { isFromDatabase: undefined }),
     ...('code' in next && { fileName: undefined, filePath: undefined, folder: undefined }),
     ...next,
     generation: now.generation + 1,
@@ -197,6 +214,7 @@ export function restoreForm(): void {
     fileName: undefined,
     filePath: undefined,
     folder: undefined,
+    isFromDatabase: undefined,
     ...now.replaced[0],
     generation: now.generation + 1,
     replaced: [...now.replaced.slice(1), ...workToKeep(now)],

@@ -33,7 +33,7 @@ interface OpenExport {
   readonly isDeleteUnjudged: boolean;
 }
 
-/** It is not stored, so only the chosen conflict is kept in the browser. */
+/** It is not stored. The form stores the chosen conflict, unless that comes from a running database. */
 const useExportStore = create<{ readonly open?: OpenExport }>()(() => ({}));
 
 export function useOpenExport(): OpenExport | undefined {
@@ -57,7 +57,7 @@ export function useIsListed(): boolean {
 const expectedTexts = new WeakMap<StoredConflict, string>();
 
 /** Shows the export beside the form, without changing the form. */
-export function attachExport(exported: ConflictExport, chosen: StoredConflict | undefined): void {
+function attachExport(exported: ConflictExport, chosen: StoredConflict | undefined): void {
   const { generation } = useConflictForm.getState();
   useExportStore.setState({
     open: { exported, chosen, generation, isDeleteUnjudged: chosen !== undefined && mayHideDelete(chosen) },
@@ -93,23 +93,27 @@ export function chooseConflict(
   const expected = (chosen && expectedTexts.get(chosen)) ?? '';
   const deleted = chosen && mayHideDelete(chosen) ? chosen.deletedLeaves?.[0] : undefined;
   const shown = deleted ? { base: deleted.base, siblings: [...siblings, deleted.leaf] } : { base, siblings };
-  replaceForm({ ...toBaseAndSiblingFields(shown), expected, note, ...change });
+  replaceForm({ ...toBaseAndSiblingFields(shown), expected, note, isFromDatabase: exported.isScanned, ...change });
   attachExport(exported, chosen);
 }
 
-export function openExport(exported: ConflictExport): void {
-  const { conflicts } = exported;
-  chooseConflict(exported, conflicts.length === 1 ? conflicts[0] : undefined, { model: '' });
-}
+const onlyConflictOf = ({ conflicts }: ConflictExport) => (conflicts.length === 1 ? conflicts[0] : undefined);
+
+export const openExport = (exported: ConflictExport): void =>
+  chooseConflict(exported, onlyConflictOf(exported), { model: '' });
 
 const valueIn = (text: string): unknown =>
   tryIgnoringLabError(() => readLiteral(withoutHttpHeaders(text), 'the value'));
 
-/** The conflict of the export that the form shows, as after a reload. */
-export function conflictInForm({ conflicts, deletes }: ConflictExport): StoredConflict | undefined {
-  const local = valueIn(useConflictForm.getState().siblings[0] ?? '');
+/** Shows an export again, as after a reload, and keeps what the form still has of it. */
+export function resumeExport(exported: ConflictExport): void {
+  const { conflicts, deletes, isScanned } = exported;
+  const { siblings, isFromDatabase } = useConflictForm.getState();
+  const local = valueIn(siblings[0] ?? '');
   const shown = [...conflicts, ...(deletes?.documents ?? [])].find(({ key }) => isRevision(local) && local._id === key);
-  return shown ?? (conflicts.length === 1 ? conflicts[0] : undefined);
+
+  if (isScanned && !isFromDatabase) chooseConflict(exported, onlyConflictOf(exported));
+  else attachExport(exported, shown ?? onlyConflictOf(exported));
 }
 
 const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];

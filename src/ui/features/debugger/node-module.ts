@@ -13,7 +13,7 @@ import { UNDEFINED } from '../../../conflicts/model/tagged';
 import type { ConflictExport } from '../../../interop/data/database-export';
 import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
 import { editForm, modelText, openModuleData } from './conflict-form';
-import { attachExport, conflictInForm, openExport } from './conflict-import';
+import { openExport, resumeExport } from './conflict-import';
 
 export interface NodeModule {
   readonly token: string;
@@ -49,7 +49,7 @@ function openIfChanged(conflict: SharedConflict | undefined): void {
 }
 
 function openExportIfChanged(exported: ConflictExport, conflictDigest: string): void {
-  if (entryState().conflictDigest === conflictDigest) attachExport(exported, conflictInForm(exported));
+  if (entryState().conflictDigest === conflictDigest) resumeExport(exported);
   else openExport(exported);
   writeEntry('replace', { state: { conflictDigest } });
 }
