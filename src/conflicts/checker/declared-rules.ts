@@ -5,7 +5,8 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { containerSpecAt, inferContainerSpec } from '../model/containers';
 import { modelFor, modelWithin } from '../model/declarations';
 import { entryLocation, locationText, withIdLabels } from '../model/diff';
-import { type PlaceStep, type Ruling, sumOfEdits } from '../model/edit-outcomes';
+import { sumOfEdits } from '../model/edit-outcomes';
+import type { PlaceStep, Ruling } from '../model/edited-place';
 import {
   type Conflict,
   clockPath,

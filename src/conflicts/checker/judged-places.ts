@@ -2,14 +2,8 @@
 // the table and the draft of a test all read these.
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { withoutExtraFields } from '../model/declarations';
-import {
-  type EditedPlace,
-  editedPlaces,
-  parseId,
-  type Ruling,
-  type SiblingEdit,
-  valueAt,
-} from '../model/edit-outcomes';
+import { editedPlaces } from '../model/edit-outcomes';
+import { type EditedPlace, parseId, type Ruling, type SiblingEdit, valueAt } from '../model/edited-place';
 import { type Conflict, entriesOf, isSame, ROOT } from '../model/field';
 import type { FieldType, ModelSpec } from '../model/model-spec';
 import { toPlain } from '../model/tagged';

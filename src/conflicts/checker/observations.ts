@@ -4,7 +4,8 @@ import { type Steps, wait } from '../../base/maybe-promise';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { ACTIONS, type ActionKind } from '../model/actions';
 import { diff, valueText } from '../model/diff';
-import { type EditedPlace, editedPlacesOf, isLost, type SiblingEdit, typeName } from '../model/edit-outcomes';
+import { editedPlacesOf, isLost, typeName } from '../model/edit-outcomes';
+import type { EditedPlace, SiblingEdit } from '../model/edited-place';
 import {
   allFields,
   type Conflict,

@@ -8,7 +8,8 @@ import { bodiesOf, hasMetadata } from '../model/ancestry';
 import { isTimestampValue, isWallTime } from '../model/clock';
 import { withoutExtraFields, withoutIgnoredFields } from '../model/declarations';
 import { diff, locationText, valueText, withIdLabels } from '../model/diff';
-import { type EditedPlace, editedPlaces, replacedIndex, type SiblingEdit, typeName } from '../model/edit-outcomes';
+import { editedPlaces, replacedIndex, typeName } from '../model/edit-outcomes';
+import type { EditedPlace, SiblingEdit } from '../model/edited-place';
 import {
   type Conflict,
   compareFieldValues,

@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../base/text/format-list';
 import { truncateMiddle } from '../../base/text/truncate';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { valueText } from '../model/diff';
-import { type EditedPlace, type PlaceStep, parseId } from '../model/edit-outcomes';
+import { type EditedPlace, type PlaceStep, parseId } from '../model/edited-place';
 import { isList, isObject, keyFields } from '../model/field';
 import { sideName } from '../model/intended';
 import { fateOfDropped, goesBackInTime, type OwnFinding, placeText } from './own-conflict';

@@ -6,7 +6,7 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { CallOutput } from '../../sandbox/modules/load-modules';
 import { absentPathsText } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';
-import type { EditedPlace } from '../model/edit-outcomes';
+import type { EditedPlace } from '../model/edited-place';
 import { type Conflict, type Field, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';

@@ -1,7 +1,8 @@
 // Finds the numbers that several sides changed in the same way. The result is right for a setting, and loses an edit for
 // a counter, so only a declaration can decide.
 import { isWallTime } from '../model/clock';
-import { type EditedPlace, sumOfEdits } from '../model/edit-outcomes';
+import { sumOfEdits } from '../model/edit-outcomes';
+import type { EditedPlace } from '../model/edited-place';
 import type { ModelSpec } from '../model/model-spec';
 import { declaredSpec } from '../model/resolve-model';
 import { isStamp, placeText } from './own-conflict';

@@ -7,7 +7,8 @@ import { judgedPlaces } from '../checker/judged-places';
 import { findingsAt, hasCompetingEdits, type MergeOutcome, placeText, readResult } from '../checker/own-conflict';
 import { counterValue, isSameChange } from '../checker/same-change';
 import { locationText } from '../model/diff';
-import { type EditedPlace, editedPlaces, type PlaceStep, parseId, sumOfEdits, valueAt } from '../model/edit-outcomes';
+import { editedPlaces, sumOfEdits } from '../model/edit-outcomes';
+import { type EditedPlace, type PlaceStep, parseId, valueAt } from '../model/edited-place';
 import {
   compareFieldValues,
   distinct,

@@ -18,7 +18,7 @@ import { type ApprovedResult, compareWithExpected } from '../checker/expected';
 import { judgedPlaces } from '../checker/judged-places';
 import { placeText, rankOfPlace, readResult } from '../checker/own-conflict';
 import { asPassed, type ResultShape } from '../checker/run-call';
-import { type EditedPlace, parseId, type SiblingEdit } from '../model/edit-outcomes';
+import { type EditedPlace, parseId, type SiblingEdit } from '../model/edited-place';
 import { type Conflict, isList, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { untagUndefined } from '../model/tagged';

@@ -3,13 +3,13 @@
 // An edit counts as kept or combined only if the result shows it.
 
 import { groupBy } from '../../base/collections';
-import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
 import { containerSpecAt, inferContainerSpec } from './containers';
 import { type Clock, findClocks, isKeyedById } from './designs';
 import { entryLocation, inSameOrder, isEquivalent } from './diff';
+import { type EditedPlace, type EditOutcome, parseId, type SiblingEdit } from './edited-place';
 import {
   type Conflict,
   compareFieldValues,
@@ -27,8 +27,8 @@ import {
   repeatedIds,
   textOf,
 } from './field';
-import { sideName } from './intended';
 import type { FieldSpec, ModelSpec } from './model-spec';
+import { withCompetingMoves } from './moves';
 import { declaredSpec } from './resolve-model';
 import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
 import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
@@ -41,72 +41,6 @@ import {
   joinsTexts,
   withoutFinalNewline,
 } from './text-edits';
-
-/**
- * `kept`: the result has the edit. `combined`: the result follows from all edits of that place. `dropped`: the result
- * has nothing, the base or another side's value there, or lacks words of a text's edit. `unresolved`: it has conflict
- * markers, or a copy of the side's whole version. `unknown`: it has something else.
- */
-export type EditOutcome = 'kept' | 'combined' | 'dropped' | 'unresolved' | 'unknown';
-
-/** One step from a container to one of its parts. `id` is a property's name, or the JSON text of an item's id. */
-export interface PlaceStep {
-  readonly spec: FieldSpec;
-  /** Set for a Map or a Set. */
-  readonly tag: string | undefined;
-  readonly id: string;
-  /** True if `id` identifies an entry of a map, and is no field name. */
-  readonly isMapKey: boolean;
-}
-
-export interface SiblingEdit {
-  /** An index into the conflict's siblings. */
-  readonly sibling: number;
-  /** Undefined means that the sibling removed the value. */
-  readonly value: OptionalJson;
-  /** Undefined if the merge has no result. */
-  readonly outcome: EditOutcome | undefined;
-}
-
-export interface Ruling {
-  /** `misfit`: the inputs contradict the type, so it says nothing about the result. */
-  readonly status: 'met' | 'broken' | 'misfit';
-  readonly spec: FieldSpec;
-  /** For a broken rule: the correct values, if the rule can list them. */
-  readonly allowed?: readonly OptionalJson[] | undefined;
-  /** Unless the rule is met: what is wrong. */
-  readonly message?: string | undefined;
-}
-
-/** A location in the value that a sibling or the merge changed. */
-export interface EditedPlace {
-  /** The location, such as `items["tea"].qty`. */
-  readonly at: string;
-  readonly steps: readonly PlaceStep[];
-  readonly base: OptionalJson;
-  /** Empty if the merge changed this location but no sibling did. */
-  readonly edits: readonly SiblingEdit[];
-  readonly merged: OptionalJson;
-  /**
-   * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
-   * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
-   * field that holds a side's whole version. `deletion`: a side deleted the key, and the result merges the other sides.
-   */
-  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion';
-  /** True if `edits` are only the sides' values, of which any may be the old one. */
-  readonly isBaseUnknown?: boolean;
-  /** True for a declared counter, or a sum of the sides' values, that cannot be checked without the base. */
-  readonly needsBase?: boolean;
-  /** What a type that the user declared says about the result here. Only `judgedPlaces` sets it. */
-  readonly ruling?: Ruling;
-  readonly sideNames?: Conflict['sideNames'];
-  /** For `order`: how the list's items are identified. */
-  readonly list?: FieldSpec;
-  /** For an edited text: the lines and words that each side changed. */
-  readonly text?: TextChanges;
-  /** If the result overrules a move between lists, or keeps two moves of one item: what the sides did. */
-  readonly moves?: string;
-}
 
 /** The values that the base, each sibling and the result have at one location. */
 interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
@@ -191,48 +125,6 @@ function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace
     };
   });
 }
-
-/** The list or map entry that is, or has, an item which a side has moved there from `origin`. */
-function isDestination({ base, steps, edits, kind }: EditedPlace, origin: PlaceStep, side: number): boolean {
-  const { value } = edits.find(({ sibling }) => sibling === side) ?? {};
-  if (base !== undefined || value === undefined || kind !== undefined) return false;
-
-  const step = steps.at(-1);
-  const isItem = step?.id === origin.id && (isList(step.spec) ? isList(origin.spec) : isObject(value));
-  return isItem || (isList(origin.spec) && entriesOf(origin.spec, value).has(origin.id));
-}
-
-/** If all sides took an item from its place, and not to the same one, the result can follow only one of them. */
-function withCompetingMoves(places: readonly EditedPlace[]): readonly EditedPlace[] {
-  const judged = new Map<EditedPlace, EditedPlace>();
-  for (const origin of places) {
-    const { steps, edits, sideNames } = origin;
-    const step = steps.at(-1);
-    const isTaken = edits.length > 1 && edits.every(({ value, outcome }) => value === undefined && outcome === 'kept');
-    if (step === undefined || !isTaken) continue;
-
-    const targets = edits.map(({ sibling }) => places.find((place) => isDestination(place, step, sibling)));
-    const survivor = targets.find((target) => target?.merged !== undefined);
-    const winner = targets.indexOf(survivor);
-    const deeds = edits.map(({ sibling }, i) => `${sideName(sibling, sideNames)} ${deedText(origin, targets[i])}`);
-
-    for (const [i, target] of targets.entries()) {
-      if (winner < 0 || target === survivor) continue;
-      const place = target ?? origin;
-      const outcome = place.merged === undefined ? 'dropped' : 'unresolved';
-      const marked = place.edits.map(
-        (one): SiblingEdit => (one.sibling === edits[i]?.sibling ? { ...one, outcome } : one),
-      );
-      const ending =
-        outcome === 'dropped' ? `follows only ${sideName(edits[winner]?.sibling ?? 0, sideNames)}` : 'has both';
-      judged.set(place, { ...place, edits: marked, moves: `${deeds.join(' and ')}, but the result ${ending}` });
-    }
-  }
-  return places.map((place) => judged.get(place) ?? place);
-}
-
-const deedText = (origin: EditedPlace, target: EditedPlace | undefined): string =>
-  target === undefined ? `removed ${origin.at}` : `moved ${origin.at} to ${target.at.replace(/(?<=.)\[[^[]*\]$/, '')}`;
 
 /**
  * Like `editedPlaces`, for the values of one field of the data model, in a conflict that has a base. The field says what
@@ -438,17 +330,11 @@ function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpe
   return [{ at: place, steps, base: before, edits, merged: itemOrder(now), kind: 'order', list: spec } as const];
 }
 
-/** The id of a repeated item, or of one with several key fields, is not JSON text. */
-export const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));
-
 /** `ids` are JSON texts. */
 function isAscending(ids: readonly string[]): boolean {
   const isSorted = (keys: readonly (string | number)[]) => keys.every((key, i) => (keys[i - 1] ?? key) <= key);
   return isSorted(ids) || isSorted(ids.map((id) => id.toLowerCase())) || isSorted(ids.map(Number));
 }
-
-export const valueAt = (value: OptionalJson, steps: readonly PlaceStep[]): OptionalJson =>
-  steps.reduce((part, { spec, id }) => entriesOf(spec, contentOf(part)).get(id), value);
 
 /** True if the result has nothing of the edit. */
 export function isLost({ base, edits, merged }: EditedPlace, { value = null, outcome }: SiblingEdit): boolean {

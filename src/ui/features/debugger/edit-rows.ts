@@ -9,7 +9,8 @@ import type { Tone } from '../../../conflicts/checker/verdict';
 import { inferContainerSpec } from '../../../conflicts/model/containers';
 import { withoutIgnoredFields } from '../../../conflicts/model/declarations';
 import { inSameOrder } from '../../../conflicts/model/diff';
-import { type EditedPlace, editedPlaces, type PlaceStep, valueAt } from '../../../conflicts/model/edit-outcomes';
+import { editedPlaces } from '../../../conflicts/model/edit-outcomes';
+import { type EditedPlace, type PlaceStep, valueAt } from '../../../conflicts/model/edited-place';
 import {
   type Conflict,
   entriesOf,

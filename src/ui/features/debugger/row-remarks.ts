@@ -9,7 +9,8 @@ import {
 } from '../../../conflicts/checker/own-conflict';
 import { counterValue, isSameChange } from '../../../conflicts/checker/same-change';
 import type { Tone } from '../../../conflicts/checker/verdict';
-import { type EditedPlace, isSummed, type SiblingEdit, typeName } from '../../../conflicts/model/edit-outcomes';
+import { isSummed, typeName } from '../../../conflicts/model/edit-outcomes';
+import type { EditedPlace, SiblingEdit } from '../../../conflicts/model/edited-place';
 import { isArray } from '../../../conflicts/model/field';
 import { sideName } from '../../../conflicts/model/intended';
 import type { ModelSpec } from '../../../conflicts/model/model-spec';
