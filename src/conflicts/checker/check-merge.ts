@@ -113,13 +113,17 @@ function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
 
 /**
  * A model that only gives types to other fields says nothing about a loss. Only `intended` excuses a broken declaration,
- * or a loss among more than two siblings, which the search need not have merged in the same way.
+ * or a loss in a situation that the search does not try: a moved item, or more than two siblings.
  */
 function mayExcuse({ fields, ...rules }: ModelSpec, own: OwnCheck): boolean {
-  const isBeyondSearch = own.conflict.siblings.length > 2 || findBrokenDeclaration(own) !== undefined;
+  const moved = new Set(own.places.flatMap(({ at, move }) => (move === undefined ? [] : at)));
+  const losses = findingsAsGiven(own).filter(isDefect);
+  const isBeyondSearch =
+    own.conflict.siblings.length > 2 ||
+    losses.some(({ at }) => moved.has(at)) ||
+    findBrokenDeclaration(own) !== undefined;
   if (own.verdict.kind === 'loss' && isBeyondSearch && !rules.intended?.length) return false;
 
-  const losses = findingsAsGiven(own).filter(isDefect);
   return (
     isModelGiven(rules) ||
     (fields !== undefined && losses.every(({ path }) => isDeclared({ fields }, segmentsOf(path))))

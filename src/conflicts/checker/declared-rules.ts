@@ -6,9 +6,8 @@ import { containerSpecAt, inferContainerSpec } from '../model/containers';
 import { modelFor, modelWithin } from '../model/declarations';
 import { entryLocation, locationText, withIdLabels } from '../model/diff';
 import { sumOfEdits } from '../model/edit-outcomes';
-import type { PlaceStep, Ruling } from '../model/edited-place';
+import type { Ruling, Site } from '../model/edited-place';
 import {
-  type Conflict,
   clockPath,
   compareFieldValues,
   distinct,
@@ -30,13 +29,6 @@ import { type FieldSpec, type ModelSpec, type RemovalPolicy, specText } from '..
 import { declaredSpec, describeMismatch, resolveModel, rulesOf } from '../model/resolve-model';
 import { contentOf, plainConflict, tagOf, toPlain } from '../model/tagged';
 import { checkResult, type FieldError, findMisplacedItems } from './field-rules';
-
-/** The values that the base, each sibling and the result have at one location. */
-interface Site extends Conflict {
-  readonly at: string;
-  readonly steps: readonly PlaceStep[];
-  readonly merged: OptionalJson;
-}
 
 export interface SiteRuling extends Site {
   readonly ruling: Ruling;
@@ -263,9 +255,9 @@ function rulingsAt(site: Site, model: ModelSpec, removal?: FieldSpec): readonly 
 }
 
 /** The rulings on the places that a side or the merge changed. Where several cover one place, the first counts. */
-export function findRulings(conflict: Conflict, merged: OptionalJson, model: ModelSpec): readonly SiteRuling[] {
+export function findRulings(site: Site, model: ModelSpec): readonly SiteRuling[] {
   const { deletes } = model;
   const removal: FieldSpec | undefined =
     typeof deletes === 'string' ? { type: 'register', conflict: deletes } : undefined;
-  return rulingsAt({ ...conflict, at: ROOT, steps: [], merged }, model, removal);
+  return rulingsAt(site, model, removal);
 }

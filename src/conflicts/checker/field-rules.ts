@@ -32,6 +32,7 @@ import {
 } from '../model/field';
 import { type RemovalPolicy, typeText } from '../model/model-spec';
 import { findTextMergeProblem } from '../model/text-edits';
+import { findMarkedItems, type MarkedItem } from '../model/tombstones';
 
 /** The inputs and the result of a merge at one location. */
 interface Merge<T = OptionalJson> {
@@ -266,30 +267,67 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
   return expectOneOf(field, at, merged, tieWinners(field, merge), `both siblings changed it${winner}`);
 }
 
-/** Drops items that are absent from the base but have a tombstone in a sibling: they may be either new or removed. */
-function withoutAmbiguousItems(list: Field, items: Merge, tombstones: Merge): Merge {
+/**
+ * Drops the `marked` items, and those that are absent from the base but have a tombstone in a sibling, which may be
+ * either new or removed.
+ */
+function withoutMarkedItems(list: Field, items: Merge, tombstones: Merge, marked: readonly MarkedItem[]): Merge {
   const known = entriesOf(list.spec, items.base);
+  const decided = new Set(marked.flatMap(({ id, removers }) => (removers.length > 0 ? id : [])));
   const isCheckableItem = ([id, item]: readonly [string, Json]) =>
-    known.has(id) ||
-    ![tombstones.ours, tombstones.theirs].some((side) => hasTombstone(side, tombstoneIdOf(list.spec, id, item)));
+    !decided.has(id) &&
+    (known.has(id) ||
+      ![tombstones.ours, tombstones.theirs].some((side) => hasTombstone(side, tombstoneIdOf(list.spec, id, item))));
   return mapMerge(items, (value) =>
     hasEntries(list, value) ? fromEntries(list, [...entriesOf(list.spec, value)].filter(isCheckableItem)) : value,
   );
 }
 
-/** The merge must keep a removed item's tombstone. Otherwise a replica that still has the item brings it back. */
-function checkTombstones(record: Field, at: string, merge: Merge, name: string, list: Field): FieldError | undefined {
+function checkMarkedItems(list: Field, at: string, merged: OptionalJson, marked: readonly MarkedItem[]) {
+  const kept = entriesOf(list.spec, merged);
+  const wrong = marked.find(({ id, mustExist }) => mustExist === !kept.has(id));
+  if (wrong === undefined) return undefined;
+
+  const reason = wrong.removers.length === 0 ? 'a sibling restored it' : 'an update wins over a concurrent removal';
+  const problem = wrong.mustExist
+    ? `is missing, although ${reason}`
+    : 'is back, although a sibling added its tombstone';
+  return fieldError(list, entryPath(list, at, wrong.id), problem);
+}
+
+/**
+ * The merge must keep a removed item's tombstone, or a replica that still has the item brings it back. It must drop that
+ * of a restored item, or the next merge removes the item again.
+ */
+function checkTombstones(
+  record: Field,
+  at: string,
+  merge: Merge,
+  name: string,
+  list: Field,
+  marked: readonly MarkedItem[],
+) {
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path);
   if (field?.spec.type !== 'tombstones') return undefined;
+
   const kept = entriesOf(list.spec, propertyAt(merge.merged, name));
-  for (const [id, item] of entriesOf(list.spec, propertyAt(merge.base, name))) {
-    const reference = tombstoneIdOf(list.spec, id, item);
-    const isMarked = mapMerge(merge, (side) => hasTombstone(propertyAt(side, path), reference));
-    if (!kept.has(id) && (isMarked.ours || isMarked.theirs) && !isMarked.merged)
-      return fieldError(field, entryPath(record, at, path), `has lost the tombstone of ${valueText(reference)}`);
+  const isMarkedIn = (side: OptionalJson, reference: OptionalJson) => hasTombstone(propertyAt(side, path), reference);
+  const error = (problem: string, reference: OptionalJson) =>
+    fieldError(field, entryPath(record, at, path), `${problem} ${valueText(reference)}`);
+
+  const old = [...entriesOf(list.spec, propertyAt(merge.base, name))];
+  const items = [...old.map(([id, item]) => ({ id, reference: tombstoneIdOf(list.spec, id, item) })), ...marked];
+  for (const { reference } of items.filter(({ id }) => !kept.has(id))) {
+    const isMarked = mapMerge(merge, (side) => isMarkedIn(side, reference));
+    if ((isMarked.ours || isMarked.theirs) && !isMarked.merged) return error('has lost the tombstone of', reference);
   }
-  return undefined;
+
+  const stale = marked.find(
+    ({ removers, outlivesTombstone, reference }) =>
+      removers.length === 0 && !outlivesTombstone && isMarkedIn(merge.merged, reference),
+  );
+  return stale && error('still has the tombstone of the restored item', stale.reference);
 }
 
 /** Checks one field of a record, which may depend on the record's timestamps or tombstones. */
@@ -305,9 +343,13 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
   }
   const { tombstones } = child.spec;
   if (tombstones === undefined) return checkField(child, path, parts);
+
+  const records = { base: merge.base, siblings: [merge.ours, merge.theirs] };
+  const marked = child.source === 'given' ? findMarkedItems(child.spec, records, name) : [];
   return (
-    checkField(child, path, withoutAmbiguousItems(child, parts, mergeAtPath(tombstones))) ??
-    checkTombstones(record, at, merge, name, child)
+    checkField(child, path, withoutMarkedItems(child, parts, mergeAtPath(tombstones), marked)) ??
+    checkMarkedItems(child, path, parts.merged, marked) ??
+    checkTombstones(record, at, merge, name, child, marked)
   );
 }
 

@@ -1,9 +1,22 @@
 // Judges one merge against the data model, whether its conflict comes from the user, the behaviour table or the random
 // search. What became of each edit needs no model (edit-outcomes.ts), and verdict.ts ranks what was found.
+
+import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { Resolution } from '../../sandbox/calls/calling-conventions';
 import { diff, locationText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, isStamp, mapInnerFields, ROOT } from '../model/field';
+import { rootSite } from '../model/edited-place';
+import {
+  type Conflict,
+  entryField,
+  type Field,
+  isPathWithin,
+  isPresent,
+  isStamp,
+  mapInnerFields,
+  ROOT,
+} from '../model/field';
 import type { RemovalPolicy } from '../model/model-spec';
+import { findMovedItems, withoutMovedContent } from '../model/moves';
 import { checkResult, type FieldError, fallsBelowMinimum } from './field-rules';
 import type { MergeResult } from './run-call';
 import type { UserCode } from './user-code';
@@ -31,12 +44,30 @@ export function judgeMerge(rules: Rules, conflict: Conflict, result: MergeResult
 
   const { root, deletes } = rules;
   const underflowed = fallsBelowMinimum(root, [conflict.base, ...conflict.siblings]);
+  const broken = underflowed ? undefined : checkResult(focusOn(root, path), conflict, result.value, deletes);
   return {
     isDeclined: result.reportsConflict === true,
     failure: findLibraryProblem(rules, conflict, result),
-    broken: underflowed ? undefined : checkResult(focusOn(root, path), conflict, result.value, deletes),
+    broken: broken && followsMoves(rules, conflict, result.value) ? undefined : broken,
     underflowed,
   };
+}
+
+/**
+ * True if the result is correct once each moved item is judged apart from its move. This only acquits: two generated
+ * edits can look like a move by chance, and a function need not follow those.
+ */
+function followsMoves({ root, deletes }: Rules, conflict: Conflict, merged: OptionalJson): boolean {
+  const whole = rootSite(conflict, merged);
+  const moved = findMovedItems(whole, {});
+  if (moved.length === 0) return false;
+
+  const around = withoutMovedContent(whole, moved);
+  const areItemsRight = moved.every(({ to, content }) => {
+    const field = to.reduce<Field | undefined>((outer, { id }) => outer && entryField(outer, id), root);
+    return field !== undefined && checkResult(field, content, content.merged, false) === undefined;
+  });
+  return areItemsRight && checkResult(root, around, around.merged, deletes) === undefined;
 }
 
 export const isMergedWhole = ({ spec }: Field): boolean =>

@@ -3,9 +3,10 @@
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { withoutExtraFields } from '../model/declarations';
 import { editedPlaces } from '../model/edit-outcomes';
-import { type EditedPlace, parseId, type Ruling, type SiblingEdit, valueAt } from '../model/edited-place';
+import { type EditedPlace, parseId, type Ruling, rootSite, type SiblingEdit, valueAt } from '../model/edited-place';
 import { type Conflict, entriesOf, isSame, ROOT } from '../model/field';
 import type { FieldType, ModelSpec } from '../model/model-spec';
+import { splitAtMoves } from '../model/moves';
 import { toPlain } from '../model/tagged';
 import { findRulings, type SiteRuling } from './declared-rules';
 
@@ -98,7 +99,7 @@ export function judgedPlaces(
 
   const value = withoutExtraFields(result.value, conflict, model);
   const places = editedPlaces(conflict, { value }, model);
-  const sites = findRulings(conflict, value, model);
+  const sites = splitAtMoves(rootSite(conflict, value), model).flatMap((site) => findRulings(site, model));
   const shown = new Set<SiteRuling>();
 
   const judged = places.flatMap((place) => {

@@ -12,7 +12,7 @@ import type { EditedPlace } from '../model/edited-place';
 import { type Conflict, isSame, propertyOf, textOf } from '../model/field';
 import { findJsonStrings, type JsonStrings } from '../model/json-strings';
 import { isModelGiven, type ModelSpec } from '../model/model-spec';
-import { resolveModel } from '../model/resolve-model';
+import { resolveModel, rulesOf } from '../model/resolve-model';
 import { plainConflict, toPlain, untagUndefined } from '../model/tagged';
 import { hasNewMarkers } from '../model/text-edits';
 import { type Difference, findDifferences } from '../values/differences';
@@ -211,6 +211,26 @@ function editsGround(own: OwnConflict, divergence: string | undefined, context: 
   return { kind: worst === undefined ? 'kept' : 'overruled', text };
 }
 
+/** True if the function returned the argument in one position, whichever side that was. */
+function returnsOneArgument({ conflict: { siblings }, results: [given, swapped] }: OwnRun): boolean {
+  if ('error' in given || 'error' in swapped || isSame(given.value, swapped.value)) return false;
+  return siblings.some((side, i) => isSame(given.value, side) && isSame(swapped.value, siblings.at(-1 - i)));
+}
+
+/** A function that ignores one side loses its edits, whichever of them are removals. */
+function removalGrounds(run: OwnRun, own: OwnConflict, divergence: string | undefined): readonly Ground[] {
+  const paths = new Set(own.places.flatMap(({ at, possibleRemoval }) => (possibleRemoval === undefined ? [] : at)));
+  const findings = findingsAsGiven(own);
+  const doubt = findings.find(({ at }) => paths.has(at));
+  if (doubt === undefined || findings.some(isDefect)) return [];
+  if (returnsOneArgument(run))
+    return [{ kind: 'loss', text: 'The function returns one side unchanged, so it loses the edits of the other.' }];
+
+  const advice = 'Declare the list’s "tombstones" in the data model, or fill in Expected';
+  const { text } = cannotJudge('possible-removal', `${doubt.text}. ${advice}`);
+  return [{ kind: 'possible-removal', text: alsoDivergent(text, divergence) }];
+}
+
 /** The first finding that contradicts a declared type or the invariant. */
 export function findBrokenDeclaration(own: OwnConflict): OwnFinding | undefined {
   const isBroken = ({ ruling }: EditedPlace) => ruling?.status === 'broken';
@@ -292,7 +312,8 @@ function missingBaseGrounds(
   }
 
   const oneSided = places.filter(
-    ({ edits, kind }) => kind === undefined && edits.length > 0 && edits.length < conflict.siblings.length,
+    ({ edits, kind, merged }) =>
+      kind === undefined && merged === undefined && edits.length > 0 && edits.length < conflict.siblings.length,
   );
   const mayBeRemovals =
     ancestry.base !== 'never existed' && defects.every(({ at }) => oneSided.some((one) => one.at === at));
@@ -324,6 +345,7 @@ function withCaveats(verdict: Verdict, run: OwnRun, { expected, model }: OwnCont
   const { length } = conflict.siblings;
   const isPairwise = length > 2 && call !== undefined && !tryIgnoringLabError(() => parseCall(call))?.takesAll;
   const hasUncheckedRemovals = conflict.base === undefined && 'value' in result && !hasExpected && !isDoubtful(verdict);
+  const hasTombstones = rulesOf(model).some(({ spec }) => spec.tombstones !== undefined);
   const isUnverified =
     ancestry !== undefined && (ancestry.base === 'unverified' || conflict.isBaseUnknown) && !hasExpected;
   const text = [
@@ -332,7 +354,8 @@ function withCaveats(verdict: Verdict, run: OwnRun, { expected, model }: OwnCont
     isPairwise && verdict.kind !== 'uncertain-call' && `The ${length} siblings were merged in pairs.`,
     result.localTime &&
       `The function parses ${valueText(result.localTime)}, so its result depends on the machine’s time zone.`,
-    hasUncheckedRemovals && 'Without a base, removals were not checked.',
+    hasUncheckedRemovals &&
+      `Without a base, ${hasTombstones ? 'removals that left no tombstone' : 'removals'} were not checked.`,
     hasUncheckedRemovals &&
       conflict.isBaseUnknown &&
       verdict.tone !== 'good' &&
@@ -409,6 +432,7 @@ function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
     ...(expectation?.isMet || (expectation && 'value' in given.result) ? [] : missingBaseGrounds(run, own, given)),
     ...mergedBeforeGrounds(run, own, expectation),
     expectation ? expectationGround(expectation, undeclared, model) : ofEdits(),
+    ...(expectation ? [] : removalGrounds(parsed, own, undeclared)),
     ...declarationGrounds(own, expectation, context),
   ]);
   const verdict = withCaveats(decided, { ...run, conflict }, context);

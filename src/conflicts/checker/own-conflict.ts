@@ -1,7 +1,9 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
 
+import { groupBy } from '../../base/collections';
 import { withoutMetadata } from '../../base/couchdb-revision';
 import { countOf } from '../../base/text/count-of';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules';
 import { bodiesOf, hasMetadata } from '../model/ancestry';
@@ -63,12 +65,14 @@ export interface OwnFinding {
   readonly isNewOrder?: boolean;
   /** True for a loss that the field's declared type allows. */
   readonly isAllowed?: boolean;
+  /** True if it is about a part of an edited value that no side changed, such as a word of a text. */
+  readonly isUnedited?: boolean;
   readonly text: string;
   /** Set if the finding occurs in only one argument order. */
   readonly order: 'as given' | 'swapped' | undefined;
 }
 
-type PlaceFinding = Pick<OwnFinding, 'fate' | 'at' | 'text' | 'isAllowed'>;
+type PlaceFinding = Pick<OwnFinding, 'fate' | 'at' | 'text' | 'isAllowed' | 'isUnedited'>;
 
 export interface OwnConflict {
   /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
@@ -188,7 +192,7 @@ function changeText(change: TextChange, edited: EditedPlace): string {
 function textFindings(place: EditedPlace): readonly PlaceFinding[] {
   const { at, edits, text } = place;
   const within = at === ROOT ? '' : ` of ${placeText(place)}`;
-  const losses = edits.flatMap(({ sibling, outcome }) => {
+  const losses = edits.flatMap(({ sibling, outcome }): PlaceFinding | [] => {
     const [first, ...more] = outcome === 'unresolved' ? [] : lostChangesOf(place, sibling);
     const rest = more.length === 0 ? '' : ` (and ${countOf(more.length, 'more change')})`;
     return first === undefined ? [] : { fate: fateOfChange(first), at, text: changeText(first, place) + rest };
@@ -205,7 +209,12 @@ function textFindings(place: EditedPlace): readonly PlaceFinding[] {
     losses.push({ fate: 'duplicated', at, text: `the line ${valueText(text.repeatedLine)}${within} is repeated` });
   if (text?.missingWord !== undefined && !losses.some(isDefect)) {
     const word = valueText(text.missingWord);
-    losses.push({ fate: 'lost', at, text: `the word ${word}${within} is missing, although no side removed it` });
+    losses.push({
+      fate: 'lost',
+      at,
+      isUnedited: true,
+      text: `the word ${word}${within} is missing, although no side removed it`,
+    });
   }
   return losses;
 }
@@ -213,13 +222,20 @@ function textFindings(place: EditedPlace): readonly PlaceFinding[] {
 const isMiscounted = ({ ruling }: EditedPlace): boolean =>
   ruling?.status === 'broken' && ruling.spec.type === 'counter';
 
+/** For a move that the result does not follow. Unless its place is `moved`, another side's move competes with it. */
+function fateOfMove({ kind, move, merged }: EditedPlace): OwnFinding['fate'] {
+  if (kind === 'moved') return move?.copyCount === 2 ? 'duplicated' : 'lost';
+  return merged === undefined ? 'overruled' : 'left unresolved';
+}
+
 /** What became of an edit that the result does not have. */
 export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdit): OwnFinding['fate'] {
   const { kind, edits } = place;
   const [change] = lostChangesOf(place, sibling);
   if (change !== undefined) return fateOfChange(change);
   if (isMiscounted(place)) return 'lost';
-  if (place.moves !== undefined || kind === 'deletion') return 'overruled';
+  if (kind === 'moved') return fateOfMove(place);
+  if (place.moveProblem !== undefined || kind === 'deletion') return 'overruled';
   if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
   if (value === undefined) return 'brought back';
   return kind === 'order' ? 'reordered' : 'lost';
@@ -267,9 +283,13 @@ export function findingsAt(place: EditedPlace): readonly PlaceFinding[] {
 }
 
 function editFindingsAt(edited: EditedPlace): readonly PlaceFinding[] {
-  const { at, base, edits, merged, kind, moves } = edited;
+  const { at, base, edits, merged, kind, moveProblem } = edited;
   const place = placeText(edited);
-  if (moves !== undefined) return [{ fate: merged === undefined ? 'overruled' : 'left unresolved', at, text: moves }];
+  if (moveProblem !== undefined) return [{ fate: fateOfMove(edited), at, text: moveProblem }];
+  if (edited.possibleRemoval !== undefined) {
+    const fact = merged === undefined ? `the result lacks ${place}, which` : `the result has ${place}, but it`;
+    return [{ fate: 'unexplained', at, text: `${fact} may have been removed: ${edited.possibleRemoval}` }];
+  }
   if (kind === 'copy') return [{ fate: 'left unresolved', at, text: `${place} holds a copy of one side’s version` }];
   if (kind === 'duplicated' && isArray(merged))
     return [{ fate: 'duplicated', at, text: `${place} appears ${merged.length} times` }];
@@ -349,9 +369,15 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
   return at === '' ? undefined : `${locationText(withIdLabels(at))} is ${values}`;
 }
 
-/** True if two sides changed one value in different ways. Their timestamps always differ, so those do not count. */
+/**
+ * True if two sides changed one value in different ways, or one moved an item that another edited. Their timestamps
+ * always differ, so those do not count.
+ */
 export const hasCompetingEdits = (conflict: Conflict): boolean =>
-  editedPlaces(conflict).some(({ at, edits }) => !isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1);
+  editedPlaces(conflict).some(
+    ({ at, edits, move }) =>
+      Boolean(move?.editors.length) || (!isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1),
+  );
 
 export function pathOf({ steps }: EditedPlace): string {
   const path = steps.reduce(
@@ -397,6 +423,40 @@ const outcomesAt = ({ edits, text }: EditedPlace) =>
     return changes.length === 0 ? [outcome] : changes.map((change) => change.outcome ?? outcome);
   });
 
+/** Counts what the merge did to values that no side changed, such as `2 unchanged values are missing`. */
+function damageCounts(findings: readonly PlaceFinding[]): readonly string[] {
+  return [...groupBy(findings, ({ fate }) => fate)].map(([fate, { length }]) => {
+    const isOld = fate === 'lost' || fate === 'duplicated';
+    const values = countOf(length, isOld ? 'unchanged value' : 'other value');
+    return `${values} ${length === 1 ? 'is' : 'are'} ${fate === 'lost' ? 'missing' : fate}`;
+  });
+}
+
+/** Says how many edits the sides made, and what became of them. */
+function countsText(places: readonly EditedPlace[], findings: readonly PlaceFinding[]): string {
+  const made = places.flatMap(outcomesAt);
+  const edited = new Set(places.flatMap(({ at, edits }) => (edits.length > 0 ? at : [])));
+  const isDamage = ({ at, fate, isUnedited }: PlaceFinding) =>
+    isUnedited || (at !== '' && !edited.has(at) && fate !== 'left unresolved');
+
+  // A finding about a text stands for all changes that its side lost.
+  const furtherLosses = places.flatMap((place) =>
+    place.edits.flatMap(({ sibling }) => lostChangesOf(place, sibling).slice(1)),
+  );
+  const found = [...findings.flatMap((one) => (isDamage(one) ? [] : one.fate)), ...furtherLosses.map(fateOfChange)];
+  if (found.includes('no result')) return `${countOf(made.length, 'edit')}, but the function fails or declines.`;
+
+  const unresolved = made.filter((outcome) => outcome === 'unresolved');
+  const counts = FATES.flatMap((fate) => {
+    const { length } = fate === 'left unresolved' ? unresolved : found.filter((one) => one === fate);
+    return length === 0 ? [] : `${length} ${fate}`;
+  });
+  const withoutCounts = found.includes('left unresolved') ? 'left unresolved' : 'none lost';
+  const damage = joinWithAnd(damageCounts(findings.filter(isDamage)));
+  const besides = damage && `, ${counts.length === 0 ? 'but' : 'and'} ${damage}`;
+  return `${countOf(made.length, 'edit')}, ${counts.join(', ') || withoutCounts}${besides}.`;
+}
+
 /** The values are tagged JSON. `swapped` is the result in reverse order. */
 export function describeOwnConflict(
   conflict: Conflict,
@@ -414,19 +474,7 @@ export function describeOwnConflict(
   ].sort((a, b) => rankOf(a) - rankOf(b));
 
   const made = places.flatMap(outcomesAt);
-  // A finding about a text stands for all changes that its side lost.
-  const furtherLosses = places.flatMap((place) =>
-    place.edits.flatMap(({ sibling }) => lostChangesOf(place, sibling).slice(1)),
-  );
-  const found = [...first.map(({ fate }) => fate), ...furtherLosses.map(fateOfChange)];
-  const unresolved = made.filter((outcome) => outcome === 'unresolved');
-  const counts = FATES.flatMap((fate) => {
-    const { length } = fate === 'left unresolved' ? unresolved : found.filter((one) => one === fate);
-    return length === 0 ? [] : `${length} ${fate}`;
-  });
-  const withoutCounts = found.includes('left unresolved') ? 'left unresolved' : 'none lost';
-  const fates = found.includes('no result') ? 'but the function fails or declines' : counts.join(', ') || withoutCounts;
-  const edits = `${countOf(made.length, 'edit')}, ${fates}.`;
+  const edits = countsText(places, first);
 
   return {
     edits,

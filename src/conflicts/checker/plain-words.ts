@@ -59,7 +59,7 @@ export function plainFindingText(place: EditedPlace, { fate, text }: OwnFinding)
   const { steps, edits, merged, kind, ruling, sideNames } = place;
   const loser = edits.find((edit) => edit.outcome === 'dropped' && fateOfDropped(place, edit) === fate);
   const isMiscounted = ruling?.status === 'broken' && ruling.spec.type === 'counter';
-  if (loser === undefined || isMiscounted || (place.text ?? place.moves ?? place.isBaseUnknown)) return text;
+  if (loser === undefined || isMiscounted || (place.text ?? place.moveProblem ?? place.isBaseUnknown)) return text;
 
   const nameOf = ({ sibling }: typeof loser) => sideName(sibling, sideNames);
   if (kind === 'order')

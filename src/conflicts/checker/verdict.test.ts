@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../protocol/value';
-import { type Conflict, isArray, isObject, textOf } from '../model/field';
+import { type Conflict, isArray, isObject, propertyOf, textOf } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
 import { checkOwnConflict } from './own-check';
 import { asQuestion, decideVerdict, type Ground } from './verdict';
@@ -97,6 +97,96 @@ it('a correct result is green, and no result with a dropped, retyped or swapped 
   fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
+/** A conflict about one item, with its correct result and results that bring back, duplicate or lose that item. */
+interface ItemMerge {
+  readonly base: Json;
+  readonly siblings: readonly Json[];
+  readonly right: Json;
+  readonly wrong: readonly Json[];
+  readonly model: ModelSpec;
+}
+
+const note = (id: string, text = `note about ${id}`) => ({ id, text });
+type Note = ReturnType<typeof note>;
+
+const collectionOf = (isMap: boolean, notes: readonly Note[]): Json =>
+  isMap ? Object.fromEntries(notes.map(({ id, text }) => [id, { text }])) : notes;
+
+const TOMBSTONE_FORMS: readonly ((ids: readonly string[]) => Json)[] = [
+  (ids) => ids,
+  (ids) => ids.map((id) => ({ noteId: id, by: 'phone' })),
+  (ids) => Object.fromEntries(ids.map((id) => [id, '2026-03-01T09:00:00Z'])),
+];
+
+const markerMerges = fc
+  .record({
+    ids: words(3),
+    isMap: fc.boolean(),
+    form: fc.constantFrom(...TOMBSTONE_FORMS),
+    edit: fc.constantFrom('removes an old item', 'removes a new item', 'restores an item'),
+  })
+  .map(({ ids: [a = '', b = '', c = ''], isMap, form, edit }): ItemMerge => {
+    const version = (ids: string[], gone: string[]) => ({
+      notes: collectionOf(
+        isMap,
+        ids.map((id) => note(id)),
+      ),
+      gone: form(gone),
+    });
+    const model = { fields: { notes: { type: isMap ? 'map' : 'keyed-list', tombstones: 'gone' } } } as const;
+    if (edit === 'restores an item') {
+      const siblings = [version([a, b], []), version([b, c], [a])];
+      const wrong = [version([b, c], [a]), version([b, c], []), version([a, b, c], [a])];
+      return { base: version([b], [a]), siblings, right: version([a, b, c], []), wrong, model };
+    }
+
+    const base = version(edit === 'removes an old item' ? [a, b] : [b], []);
+    const siblings = [version([b], [a]), version([a, b, c], [])];
+    const wrong = [version([a, b, c], [a]), version([a, b, c], []), version([b, c], []), version([b], [a])];
+    return { base, siblings, right: version([b, c], [a]), wrong, model };
+  });
+
+const moveMerges = fc
+  .record({ ids: words(3), isMap: fc.boolean(), isNested: fc.boolean(), isEdited: fc.boolean() })
+  .map(({ ids: [a = '', b = '', c = ''], isMap, isNested, isEdited }): ItemMerge => {
+    const version = (inbox: Note[], archive: Note[]): Json => {
+      const first = collectionOf(isMap, [...inbox, note(b)]);
+      const second = collectionOf(isMap, [...archive, note(c)]);
+      const columns = [first, second].map((notes, id) => ({ id, notes }));
+      return isNested ? { columns } : { inbox: first, archive: second };
+    };
+    const old = note(a);
+    const edited = isEdited ? note(a, 'rewritten') : old;
+    const wrong = [version([edited], [old]), version([edited], []), version([], [])];
+    return {
+      base: version([old], []),
+      siblings: [version([], [old]), version([edited], [])],
+      right: version([], [edited]),
+      wrong: isEdited ? [...wrong, version([], [old])] : wrong,
+      model: {},
+    };
+  });
+
+it('a merge that follows an item to its tombstone or new place ranks above one that does not', { tags: 'long' }, () => {
+  const drawn = fc.record({
+    merge: fc.oneof(markerMerges, moveMerges),
+    hasBase: fc.boolean(),
+    isSwapped: fc.boolean(),
+  });
+  const property = fc.property(drawn, ({ merge: { base, siblings, right, wrong, model }, hasBase, isSwapped }) => {
+    const conflict = { base: hasBase ? base : undefined, siblings: isSwapped ? siblings.toReversed() : siblings };
+    const verdictOn = checkerOf(conflict, model);
+    const toneOf = (value: Json) => verdictOn(value).tone;
+    const isRestoration = textOf(propertyOf(base, 'gone')).length > '[]'.length;
+
+    // Without a base, a restoration looks like the other side's removal, and a move like two additions.
+    if (!hasBase && isRestoration) return;
+    if (!hasBase && model.fields === undefined) expect(toneOf(wrong[0] ?? null)).not.toBe('good');
+    else expect([right, ...wrong].map(toneOf)).toEqual(['good', ...wrong.map(() => 'bad')]);
+  });
+  fc.assert(property, { seed: 1, numRuns: 150 });
+});
+
 it.each<[Json, Json[], Json, string, string]>([
   [
     { n: 1, sum: 1 },
@@ -122,7 +212,7 @@ it.each<[Json, Json[], Json, string, string]>([
     ],
     { updatedAt: 1, tags: ['b'] },
     'bad',
-    '1 lost, 1 unexplained. The most serious: remote set updatedAt',
+    '1 lost, and 1 other value is unexplained. The most serious: remote set updatedAt',
   ],
   [
     { updatedAt: 1, steps: ['a', 'b'] },

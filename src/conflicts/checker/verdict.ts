@@ -27,6 +27,8 @@ const PRECEDENCE = {
   excused: ['warning', 'passed'],
   /** An edit is lost. Only the user can say whether that is a bug. */
   loss: ['bad', 'inconclusive'],
+  /** One side may have removed an item that another has, and neither the base nor the model says whether it did. */
+  'possible-removal': ['neutral', 'inconclusive'],
   /** The base may hide edits, because it is not the nearest ancestor of every pair of leaves. */
   'uncertain-base': ['neutral', 'inconclusive'],
   /** The function declined, or left conflict markers, so that the edits are neither kept nor lost. */

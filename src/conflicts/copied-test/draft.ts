@@ -8,7 +8,7 @@ import { findingsAt, hasCompetingEdits, type MergeOutcome, placeText, readResult
 import { counterValue, isSameChange } from '../checker/same-change';
 import { locationText } from '../model/diff';
 import { editedPlaces, sumOfEdits } from '../model/edit-outcomes';
-import { type EditedPlace, type PlaceStep, parseId, valueAt } from '../model/edited-place';
+import { type EditedPlace, type Move, type PlaceStep, parseId, valueAt } from '../model/edited-place';
 import {
   compareFieldValues,
   distinct,
@@ -82,6 +82,18 @@ function insertionIndex(id: string, ids: readonly string[], orders: readonly (re
   return indexesOf(order.slice(order.indexOf(id)))[0] ?? ids.length;
 }
 
+/** Takes a moved item from its old place, and makes sure that its new place has it. */
+function withMove(whole: OptionalJson, { from, to, movers }: Move, sides: readonly OptionalJson[]): OptionalJson {
+  const mover = sides[movers[0] ?? 0];
+  const stale = valueAt(whole, from);
+  const rest = stale === undefined ? whole : withPart(whole, from, undefined, sides);
+  if (valueAt(rest, to) !== undefined) return rest;
+
+  // The new collection may be missing too.
+  const steps = to.slice(0, to.findIndex((_, i) => valueAt(rest, to.slice(0, i + 1)) === undefined) + 1);
+  return withPart(rest, steps, valueAt(mover, steps), sides);
+}
+
 /** Puts the items that `order` names in that order, and leaves the others where they are. */
 function reordered({ list = { type: 'set' } }: EditedPlace, value: OptionalJson, order: OptionalJson): Json {
   const ids = isArray(order) ? order.map(textOf) : [];
@@ -136,7 +148,7 @@ function draftText(
 }
 
 function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
-  const { base, edits, text, ruling, kind, moves, sideNames } = place;
+  const { base, edits, text, ruling, kind, moveProblem, sideNames } = place;
   if (ruling?.allowed !== undefined)
     return ruling.allowed.map((allowed, i) => {
       const edit = edits.find(({ value }) => isSame(toPlain(value), allowed));
@@ -149,7 +161,8 @@ function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
 
   const values = edits.map(({ value }) => value);
   const sides = edits.map(({ sibling, value }) => ({ source: sideName(sibling, sideNames), value }));
-  if (moves !== undefined && base === undefined) return [{ source: 'not here', value: undefined }, ...sides];
+  if (place.possibleRemoval !== undefined) return [...sides, { source: 'removed', value: undefined }];
+  if (moveProblem !== undefined && base === undefined) return [{ source: 'not here', value: undefined }, ...sides];
   if (distinct(values).length === 1) return sides.slice(0, 1);
   return [base, ...values].every(Number.isFinite)
     ? [...sides, { source: SUM, value: sumOfEdits(base, values) }]
@@ -195,6 +208,9 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
       );
   }
 
+  for (const { move, moveProblem } of editedPlaces(conflict, { value }, input.model))
+    if (move !== undefined && moveProblem !== undefined) value = withMove(value, move, siblings);
+
   const correct = (place: EditedPlace) => {
     const { at, steps, base, edits, merged, kind } = place;
     if (isSameChange(place, input.model)) {
@@ -226,13 +242,17 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
       if (choose(`the conflict markers in ${locationText(at)}`, options, preferred) === merged) return;
     }
 
-    const returned = fates.includes('unexplained') ? [{ source: 'your function', value: merged }] : [];
+    const isOpen = fates.includes('unexplained') && place.possibleRemoval === undefined;
+    const returned = isOpen ? [{ source: 'your function', value: merged }] : [];
     const options = [...optionsAt(place, choose), ...returned];
     // The current time is only a note, but it should not replace the time of an item that a side has just added.
     const isNote = 'value' in result && kind === undefined && textOf(valueAt(result.value, steps)) !== textOf(merged);
     const isSidesCount = place.needsBase && edits.some((one) => one.value === merged);
     const isAccepted =
-      fates.includes('overruled') || isSidesCount || (isNote && (base !== undefined || edits.length !== 1));
+      fates.includes('overruled') ||
+      place.possibleRemoval !== undefined ||
+      isSidesCount ||
+      (isNote && (base !== undefined || edits.length !== 1));
     const chosen = choose(
       kind === 'order' ? locationText(at) : placeText(place),
       options,

@@ -245,6 +245,7 @@ function editName(place: EditedPlace, { sibling, value }: SiblingEdit): string {
   const step = steps.at(-1);
   const id = step && isList(step.spec) ? parseId(step.id) : undefined;
   const name = typeof id === 'string' && id.length <= MAX_NAME_LENGTH ? id : placeText(place);
+  if (place.kind === 'moved') return `move of ${name}`;
   if (value === undefined) return `removal of ${name}`;
   return `${base === undefined ? 'addition of' : 'change to'} ${name}`;
 }

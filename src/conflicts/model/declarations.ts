@@ -72,7 +72,7 @@ export function modelWithin(model: ModelSpec, names: readonly string[]): ModelSp
 }
 
 /** Like `mapParts`, but it also looks inside a Map or a Set. */
-function mapEntries(value: Json, map: (part: Json, name: string) => OptionalJson): Json {
+export function mapEntries(value: Json, map: (part: Json, name: string) => OptionalJson): Json {
   const tagged = asTagged(value);
   if (tagged?.$js === 'Set') return { ...tagged, value: mapParts(tagged.value, map) };
   if (tagged?.$js !== 'Map') return tagged ? value : mapParts(value, map);

@@ -7,9 +7,17 @@ import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
 import { containerSpecAt, inferContainerSpec } from './containers';
-import { type Clock, findClocks, isKeyedById } from './designs';
+import { type Clock, findClocks } from './designs';
 import { entryLocation, inSameOrder, isEquivalent } from './diff';
-import { type EditedPlace, type EditOutcome, parseId, type SiblingEdit } from './edited-place';
+import {
+  type EditedPlace,
+  type EditOutcome,
+  entryStep,
+  parseId,
+  rootSite,
+  type SiblingEdit,
+  type Site,
+} from './edited-place';
 import {
   type Conflict,
   compareFieldValues,
@@ -28,7 +36,8 @@ import {
   textOf,
 } from './field';
 import type { FieldSpec, ModelSpec } from './model-spec';
-import { withCompetingMoves } from './moves';
+import { findMovedItems, type MovedItem, withCompetingMoves, withMoves, withoutMovedContent } from './moves';
+import { withPossibleRemovals } from './possible-removals';
 import { declaredSpec } from './resolve-model';
 import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
 import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
@@ -41,9 +50,9 @@ import {
   joinsTexts,
   withoutFinalNewline,
 } from './text-edits';
+import { withTombstones } from './tombstones';
 
-/** The values that the base, each sibling and the result have at one location. */
-interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
+interface Parts extends Site {
   /** True for the timestamp of a record. Finding that out is slow, and seldom needed. */
   readonly isClock?: () => boolean;
   readonly field?: Field | undefined;
@@ -60,24 +69,34 @@ type Result = { readonly value: OptionalJson };
 
 function allPlaces({ base, siblings, isBaseUnknown = false }: Conflict, result: Result | undefined, model: ModelSpec) {
   const comparison = { hasBase: base !== undefined, isBaseUnknown, hasResult: result !== undefined, model };
-  const root = { at: ROOT, steps: [], base, siblings, merged: result?.value };
+  const root = rootSite({ base, siblings }, result?.value);
   const live = siblings.filter((one) => one !== undefined);
   const overrulesDeletion =
     live.length < siblings.length && root.merged !== undefined && distinct([base, ...live]).length > 1;
-  if (!overrulesDeletion || live.length < 2) return placesIn(root, comparison);
+  if (!overrulesDeletion || live.length < 2) return itemPlaces(root, comparison);
 
   // The deletion is one edit, and the edits of the other sides are judged among themselves.
   const liveSides = [...siblings.keys()].filter((side) => siblings[side] !== undefined);
-  const others = placesIn({ ...root, siblings: live }, comparison).map((place) => withSides(place, liveSides));
+  const others = itemPlaces({ ...root, siblings: live }, comparison).map((place) => withSides(place, liveSides));
   const edits = siblings.flatMap((value, sibling): SiblingEdit[] =>
     value === undefined ? [{ sibling, value, outcome: 'dropped' }] : [],
   );
   return [{ at: ROOT, steps: [], base, edits, merged: root.merged, kind: 'deletion' } as const, ...others];
 }
 
+/** The places of a whole value, with each item followed to its new collection and to its tombstone. */
+function itemPlaces(root: Site, comparison: Comparison): readonly EditedPlace[] {
+  const { model, hasResult } = comparison;
+  const moved = findMovedItems(root, model);
+  const around = placesIn(withoutMovedContent(root, moved), comparison);
+  const inside = ({ content }: MovedItem) => placesIn(content, comparison);
+  return withTombstones(withMoves(around, moved, inside, hasResult), root, model, hasResult);
+}
+
 /** For a place that was found among some of the siblings. `sides` are their indexes among all. */
 function withSides(place: EditedPlace, sides: readonly number[]): EditedPlace {
-  const { edits, text } = place;
+  const { edits, text, move } = place;
+  const amongAll = (some: readonly number[]) => some.map((side) => sides[side] ?? 0);
   const renumber = <T extends { readonly sibling: number }>(one: T): T => ({
     ...one,
     sibling: sides[one.sibling] ?? 0,
@@ -85,6 +104,7 @@ function withSides(place: EditedPlace, sides: readonly number[]): EditedPlace {
   return {
     ...place,
     edits: edits.map(renumber),
+    ...(move && { move: { ...move, movers: amongAll(move.movers), editors: amongAll(move.editors) } }),
     ...(text && { text: { ...text, changes: text.changes.map(renumber) } }),
   };
 }
@@ -96,7 +116,7 @@ export function editedPlaces(conflict: Conflict, result?: Result, model: ModelSp
   const { sideNames } = conflict;
   const places = allPlaces(conflict, result, model).filter(isJudged);
   const named = sideNames === undefined ? places : places.map((place) => ({ ...place, sideNames }));
-  return withCompetingMoves(withConflictCopies(conflict, named));
+  return withPossibleRemovals(withCompetingMoves(withConflictCopies(conflict, named)), conflict, model);
 }
 
 /** The locations of the numbers whose changes the merge added up, and of the lists that it sorted unasked. */
@@ -275,9 +295,7 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
     clocks ??= spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
     return clocks[0]?.isLikely ? clocks[0].path : undefined;
   };
-  const tag = tagOf(siblings.find(isPresent));
-  const isMapKey =
-    tag === 'Map' || at === '_attachments' || (!isList(spec) && isKeyedById([base, ...siblings].filter(isPresent)));
+  const step = entryStep({ at, base, siblings }, spec);
   // The behaviour table, which passes a field, also shows the repeats that the field's type excuses.
   const repeated = new Set(spec.repeats && field === undefined ? [] : repeatedIds(spec, merged));
   const itemsById = groupBy(repeated.size > 0 && isArray(merged) ? merged : [], (item) => itemId(spec, item));
@@ -285,7 +303,7 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
   return [...ids].flatMap((id): readonly EditedPlace[] => {
     const place = {
       at: entryLocation(spec, at, id),
-      steps: [...steps, { spec, tag, id, isMapKey }],
+      steps: [...steps, { ...step, id }],
       base: old.get(id),
     };
     const values = sides.map((side) => side.get(id));

@@ -2,9 +2,11 @@
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { type Conflict, entriesOf } from './field';
+import { isKeyedById } from './designs';
+import { type Conflict, entriesOf, isList, isPresent, ROOT } from './field';
+import { mapConflict } from './json-strings';
 import type { FieldSpec } from './model-spec';
-import { contentOf } from './tagged';
+import { contentOf, tagOf } from './tagged';
 import type { TextChanges } from './text-changes';
 
 /**
@@ -22,6 +24,25 @@ export interface PlaceStep {
   readonly id: string;
   /** True if `id` identifies an entry of a map, and is no field name. */
   readonly isMapKey: boolean;
+}
+
+/** The values that the base, each sibling and the result have at one location. */
+export interface Site extends Conflict {
+  /** The location, such as `items["tea"].qty`. */
+  readonly at: string;
+  readonly steps: readonly PlaceStep[];
+  readonly merged: OptionalJson;
+}
+
+/** Where an item was, and where one or more siblings moved it. The other siblings left it in its place. */
+export interface Move {
+  readonly from: readonly PlaceStep[];
+  readonly to: readonly PlaceStep[];
+  readonly movers: readonly number[];
+  /** The other siblings that changed the item's content. */
+  readonly editors: readonly number[];
+  /** At how many of the two places the result has the item. */
+  readonly copyCount: number;
 }
 
 export interface SiblingEdit {
@@ -56,21 +77,26 @@ export interface EditedPlace {
    * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
    * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
    * field that holds a side's whole version. `deletion`: a side deleted the key, and the result merges the other sides.
+   * `moved`: `steps` lead to an item's old place, and the edits are its move. Its content has places of its own.
    */
-  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion';
+  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion' | 'moved';
   /** True if `edits` are only the sides' values, of which any may be the old one. */
   readonly isBaseUnknown?: boolean;
   /** True for a declared counter, or a sum of the sides' values, that cannot be checked without the base. */
   readonly needsBase?: boolean;
-  /** What a type that the user declared says about the result here. Only `judgedPlaces` sets it. */
+  /** What a type that the user declared says about the result here. */
   readonly ruling?: Ruling;
   readonly sideNames?: Conflict['sideNames'];
   /** For `order`: how the list's items are identified. */
   readonly list?: FieldSpec;
   /** For an edited text: the lines and words that each side changed. */
   readonly text?: TextChanges;
-  /** If the result overrules a move between lists, or keeps two moves of one item: what the sides did. */
-  readonly moves?: string;
+  /** Set for a moved item, and for the places inside it. Their steps lead through its new place. */
+  readonly move?: Move;
+  /** If the result does not follow every move of this item: what the sides did, and what the result has. */
+  readonly moveProblem?: string;
+  /** Why a side may have removed this item, although neither the base nor the model shows it. */
+  readonly possibleRemoval?: string;
 }
 
 /** The id of a repeated item, or of one with several key fields, is not JSON text. */
@@ -78,3 +104,31 @@ export const parseId = (id: string): Json => (tryParseJson(id) === undefined ? i
 
 export const valueAt = (value: OptionalJson, steps: readonly PlaceStep[]): OptionalJson =>
   steps.reduce((part, { spec, id }) => entriesOf(spec, contentOf(part)).get(id), value);
+
+export const rootSite = (conflict: Conflict, merged: OptionalJson): Site => ({
+  ...conflict,
+  at: ROOT,
+  steps: [],
+  merged,
+});
+
+/** The versions of the part that `steps` lead to. */
+export const versionsAt = (whole: Conflict, steps: readonly PlaceStep[]): Conflict =>
+  mapConflict(whole, (value) => valueAt(value, steps));
+
+export const namesOf = (steps: readonly PlaceStep[]): readonly string[] => steps.map(({ id }) => id);
+
+/** True if `steps` lead to the part that `outer` lead to, or into it. */
+export const isWithin = (steps: readonly PlaceStep[], outer: readonly PlaceStep[]): boolean =>
+  outer.every(({ id }, i) => id === steps[i]?.id);
+
+/** What all steps into a container's entries have in common. */
+export function entryStep(
+  { at, base, siblings }: Omit<Site, 'steps' | 'merged'>,
+  spec: FieldSpec,
+): Omit<PlaceStep, 'id'> {
+  const tag = tagOf(siblings.find(isPresent));
+  const isMapKey =
+    tag === 'Map' || at === '_attachments' || (!isList(spec) && isKeyedById([base, ...siblings].filter(isPresent)));
+  return { spec, tag, isMapKey };
+}

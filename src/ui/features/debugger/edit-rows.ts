@@ -10,7 +10,7 @@ import { inferContainerSpec } from '../../../conflicts/model/containers';
 import { withoutIgnoredFields } from '../../../conflicts/model/declarations';
 import { inSameOrder } from '../../../conflicts/model/diff';
 import { editedPlaces } from '../../../conflicts/model/edit-outcomes';
-import { type EditedPlace, type PlaceStep, valueAt } from '../../../conflicts/model/edited-place';
+import { type EditedPlace, isWithin, type Move, type PlaceStep, valueAt } from '../../../conflicts/model/edited-place';
 import {
   type Conflict,
   entriesOf,
@@ -18,6 +18,7 @@ import {
   isList,
   isObject,
   isSame,
+  itemId,
   keyFields,
   textOf,
 } from '../../../conflicts/model/field';
@@ -104,7 +105,18 @@ function partsAt({ base, siblings, merged, expected }: Versions, steps: readonly
   return { base: partOf(base), siblings: siblings.map(partOf), merged: partOf(merged), expected: partOf(expected) };
 }
 
-function namesOf({ steps, kind, list }: EditedPlace, table: Table): Pick<EditRow, 'group' | 'name' | 'title'> {
+/** The parts at a place, or at the start of its steps. Each version has a moved item at its new place or its old one. */
+function partsOf({ move, kind, steps }: EditedPlace, table: Versions, length = steps.length): Versions {
+  if (move === undefined || length < move.to.length) return partsAt(table, steps.slice(0, length));
+
+  const inner = kind === 'moved' ? [] : steps.slice(move.to.length, length);
+  const partOf = (value: Value) => valueAt(valueAt(value, move.to) ?? valueAt(value, move.from), inner);
+  const { base, siblings, merged, expected } = table;
+  return { base: partOf(base), siblings: siblings.map(partOf), merged: partOf(merged), expected: partOf(expected) };
+}
+
+function namesOf(place: EditedPlace, table: Table): Pick<EditRow, 'group' | 'name' | 'title'> {
+  const { steps, kind, list } = place;
   if (kind === 'order') {
     const name = list?.key === undefined ? 'order' : `order, by ${keyFields(list).join(', ')}`;
     return { group: pathText(steps), name, title: undefined };
@@ -112,7 +124,7 @@ function namesOf({ steps, kind, list }: EditedPlace, table: Table): Pick<EditRow
 
   const item = steps.findLastIndex(({ spec }) => isList(spec));
   const start = item < 0 ? Math.max(0, steps.length - 1) : item;
-  const { base, siblings } = partsAt(table, steps.slice(0, item + 1));
+  const { base, siblings } = partsOf(place, table, item + 1);
   const title = item >= 0 && item < steps.length - 1 ? [base, ...siblings].map(titleOf).find(Boolean) : undefined;
   return { group: pathText(steps.slice(0, start)), name: pathText(steps.slice(start)) || 'whole value', title };
 }
@@ -131,11 +143,19 @@ function listCells(parts: Versions, spec: PlaceStep['spec'], table: Table): Cell
   const shared = [[...old], ...sides, merged].filter((ids) => ids.length > 0);
   const common = shared.map((ids) => ids.filter((id) => shared.every((other) => other.includes(id))));
   const focus = common[0]?.findIndex((id, i) => common.some((ids) => ids[i] !== id));
-  const cellOf = (value: Value): Cell => ({
-    lines: isArray(contentOf(value))
-      ? [itemsLine(idsOf(value), adderOf, focus)]
-      : valueLines(value, { all: [], keys: [] }),
-  });
+  const cellOf = (value: Value): Cell => {
+    const items = contentOf(value);
+    if (!isArray(items)) return { lines: valueLines(value, { all: [], keys: [] }) };
+    return {
+      lines: [
+        itemsLine(
+          items.map((item) => itemId(spec, item)),
+          adderOf,
+          focus,
+        ),
+      ],
+    };
+  };
   return {
     base: cellOf(parts.base),
     sides: parts.siblings.map(cellOf),
@@ -175,10 +195,12 @@ function valueCells(place: EditedPlace, { base, siblings, merged, expected }: Ve
   const cellOf = (value: Value): Cell => ({ lines: valueLines(value, context) });
   const showsChange = edits.length > 1 && typeof base === 'number' && !isStamp(place.at);
 
-  const sideCell = (value: Value): Cell => {
-    if (table.base === undefined)
+  const sideCell = (value: Value, side: number): Cell => {
+    const edit = edits.find(({ sibling }) => sibling === side);
+    if (steps.length > 0 && edit !== undefined && edit.value === undefined) return { lines: [[{ text: '− removed' }]] };
+    if (table.base === undefined || edit === undefined)
       return value === undefined && steps.length === 0 ? wordCell('deleted') : cellOf(value);
-    if (value === undefined) return { lines: [[{ text: steps.length === 0 ? '− deleted' : '− removed' }]] };
+    if (value === undefined) return { lines: [[{ text: '− deleted' }]] };
 
     const [first = [], ...rest] = valueLines(value, context);
     if (base === undefined && isObject(value)) return { lines: [[{ text: '+ added' }], first, ...rest] };
@@ -202,12 +224,42 @@ function valueCells(place: EditedPlace, { base, siblings, merged, expected }: Ve
   };
 }
 
-function differsFromExpected(
-  { kind, list }: EditedPlace,
-  { merged, expected }: Versions,
-  { isMet, tolerated }: Expectation,
-): boolean {
+/** Each version's copies of a moved item, under the name of the collection that has them. */
+function moveCells({ from, to, movers }: Move, table: Table): Cells {
+  const versions = [table.base, ...table.siblings, table.merged, table.expected];
+  const keys = from.slice(-1).flatMap(({ spec }) => keyFields(spec));
+  const context = { all: versions.flatMap((one) => [valueAt(one, from), valueAt(one, to)]), keys };
+  const fork = from.findIndex(({ id }, i) => id !== to[i]?.id);
+
+  const cellOf = (version: Value, word = 'in'): Cell => {
+    const lines = [from, to].flatMap((steps) => {
+      const item = valueAt(version, steps);
+      const heading = [label(`${word} ${pathText(steps.slice(fork, fork + 1))}`)];
+      return item === undefined ? [] : [heading, ...valueLines(item, context)];
+    });
+    return lines.length === 0 ? wordCell('missing') : { lines };
+  };
+  return {
+    base: cellOf(table.base),
+    sides: table.siblings.map((side, i) => cellOf(side, movers.includes(i) ? 'moved to' : 'in')),
+    result: cellOf(table.merged),
+    expected: table.expectation && cellOf(table.expected),
+  };
+}
+
+function cellsOf(place: EditedPlace, parts: Versions, table: Table): Cells {
+  const { kind, move, list, text } = place;
+  if (kind === 'moved' && move !== undefined) return moveCells(move, table);
+  if (list !== undefined) return listCells(parts, list, table);
+  return text === undefined ? valueCells(place, parts, table) : textCells(place, parts, table);
+}
+
+function differsFromExpected(place: EditedPlace, table: Versions, { isMet, tolerated }: Expectation): boolean {
+  const { kind, list, move } = place;
+  const { merged, expected } = partsOf(place, table);
   if (isMet) return false;
+  if (kind === 'moved' && move !== undefined)
+    return [move.from, move.to].some((steps) => !isSame(valueAt(table.merged, steps), valueAt(table.expected, steps)));
   if (kind === 'duplicated') return true;
   if (list !== undefined) return !inSameOrder(entriesOf(list, merged), entriesOf(list, expected));
   return (
@@ -215,10 +267,11 @@ function differsFromExpected(
   );
 }
 
-function remarksOf(place: EditedPlace, parts: Versions, { isJudged, expectation, model }: Table): readonly Remark[] {
+function remarksOf(place: EditedPlace, table: Table): readonly Remark[] {
+  const { isJudged, expectation, model } = table;
   if (!isJudged) return [];
   if (expectation === undefined) return remarksOn(place, model);
-  if (differsFromExpected(place, parts, expectation)) return [remark('bad', 'not as expected')];
+  if (differsFromExpected(place, table, expectation)) return [remark('bad', 'not as expected')];
   return place.ruling?.status === 'broken' ? remarksOn(place, model) : [remark('good', 'as expected')];
 }
 
@@ -227,9 +280,10 @@ function withResult<T extends Cells>(cells: T, { base, isBaseUnknown, hasResult 
   return { ...cells, ...(base === undefined && { base: noBase }), ...(!hasResult && { result: wordCell('none') }) };
 }
 
-function shortListOf({ steps, kind }: EditedPlace, table: Table): Cells | undefined {
+function shortListOf({ steps, kind, move }: EditedPlace, table: Table): Cells | undefined {
   const { spec } = steps.at(-1) ?? {};
-  if (kind === 'order' || spec === undefined || !isList(spec) || spec.key !== undefined) return undefined;
+  if (kind === 'order' || move !== undefined || spec === undefined || !isList(spec) || spec.key !== undefined)
+    return undefined;
 
   const parts = partsAt(table, steps.slice(0, -1));
   const isShort = [parts.base, ...parts.siblings, parts.merged].every((one) => textOf(one).length <= MAX_LISTED_LENGTH);
@@ -237,15 +291,23 @@ function shortListOf({ steps, kind }: EditedPlace, table: Table): Cells | undefi
 }
 
 function rowOf(place: EditedPlace, table: Table): EditRow {
-  const { at, steps, edits, list, text } = place;
-  const parts = partsAt(table, steps);
-  const remarks = remarksOf(place, parts, table);
+  const { at, edits, list, text, kind, move } = place;
+  const parts = partsOf(place, table);
+  const remarks = remarksOf(place, table);
   const tone = remarks[0]?.tone;
-  const cells = list ? listCells(parts, list, table) : (text ? textCells : valueCells)(place, parts, table);
+  const cells = cellsOf(place, parts, table);
 
   const sides = cells.sides.map((cell, side): Cell => {
     const edit = edits.find(({ sibling }) => sibling === side);
-    if (edit === undefined) return list !== undefined || table.base === undefined ? cell : wordCell('unchanged');
+    if (edit === undefined && kind === 'moved' && move?.editors.includes(side)) return { ...cell, side };
+    if (edit === undefined) {
+      // The base lacks an item that only a tombstone shows to be removed.
+      const isShown =
+        list !== undefined ||
+        table.base === undefined ||
+        (parts.base === undefined && parts.siblings[side] !== undefined);
+      return isShown ? cell : wordCell('unchanged');
+    }
 
     const isLost = edit.outcome === 'dropped' && (tone === 'bad' || tone === 'warning');
     return { ...cell, side, loss: isLost ? tone : undefined };
@@ -253,7 +315,7 @@ function rowOf(place: EditedPlace, table: Table): EditRow {
   const winners = edits.filter(({ outcome }) => outcome === 'kept');
   const result = {
     ...cells.result,
-    side: winners.length === 1 && !text && place.kind !== 'duplicated' ? winners[0]?.sibling : undefined,
+    side: winners.length === 1 && !text && kind !== 'duplicated' && kind !== 'moved' ? winners[0]?.sibling : undefined,
   };
   const texts = text && { base: String(parts.base), sides: parts.siblings, result: parts.merged };
   return withResult(
@@ -267,15 +329,13 @@ function unexpectedPlaces(places: readonly EditedPlace[], table: Table): readonl
   const { expectation, expected, merged, model, isJudged } = table;
   if (!isJudged || expectation === undefined || expectation.isMet) return [];
 
-  const idsOf = ({ steps }: EditedPlace) => steps.map(({ id }) => id);
-  const overlaps = (a: EditedPlace, b: EditedPlace) =>
-    a.kind === 'order' || b.kind === 'order' ? a.at === b.at : idsOf(a).every((id, i) => id === (idsOf(b)[i] ?? id));
+  const overlaps = (a: EditedPlace, b: EditedPlace) => {
+    if (a.kind === 'order' || b.kind === 'order') return a.at === b.at;
+    const paths = a.kind === 'moved' && a.move !== undefined ? [a.move.from, a.move.to] : [a.steps];
+    return paths.some((steps) => isWithin(steps, b.steps) || isWithin(b.steps, steps));
+  };
   return editedPlaces({ base: merged, siblings: [expected] }, undefined, model)
-    .filter(
-      (one) =>
-        !places.some((place) => overlaps(place, one)) &&
-        differsFromExpected(one, partsAt(table, one.steps), expectation),
-    )
+    .filter((one) => !places.some((place) => overlaps(place, one)) && differsFromExpected(one, table, expectation))
     .map(({ text, ...place }) => ({ ...place, edits: [] }));
 }
 
@@ -304,6 +364,17 @@ function unchangedFields(versions: readonly Value[], steps: readonly PlaceStep[]
   );
 }
 
+interface PlacedRow {
+  readonly place: EditedPlace;
+  readonly row: EditRow;
+}
+
+/** The row of a move shows the edits of the item's content too, so only those that went wrong need their own. */
+function withoutKeptContent(rows: readonly PlacedRow[]): readonly PlacedRow[] {
+  const isContent = ({ move, kind }: EditedPlace) => move !== undefined && kind !== 'moved';
+  return rows.filter(({ place, row }) => !isContent(place) || row.tone !== 'good');
+}
+
 export function editTableOf({ json, model, expectation, isDoubtful, ...given }: TableInput) {
   // The edits are judged without the notes, such as a new timestamp, but the result is shown with them.
   const { conflict, result, unsettled } = readResult(given.conflict, given.result, json, model);
@@ -322,7 +393,8 @@ export function editTableOf({ json, model, expectation, isDoubtful, ...given }: 
   };
 
   const places = judgedPlaces(conflict, 'value' in result ? result : undefined, model);
-  const rows = [...places, ...unexpectedPlaces(places, table)].map((place) => ({ place, row: rowOf(place, table) }));
+  const all = [...places, ...unexpectedPlaces(places, table)].map((place) => ({ place, row: rowOf(place, table) }));
+  const rows = withoutKeptContent(all);
   // A kept edit stays near the problems of its list, so that the list's heading is not repeated.
   const troubled = new Set(rows.flatMap(({ row }) => (row.tone === 'good' ? [] : row.group)));
   const ranked = rows.map(({ place, row }) => {

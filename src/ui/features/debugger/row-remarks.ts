@@ -24,7 +24,8 @@ export interface Remark {
 export const remark = (tone: Tone, text: string): Remark => ({ tone, text: `${TONE_MARKS[tone]} ${text}` });
 
 function keptText(place: EditedPlace): string {
-  const { edits, merged, ruling } = place;
+  const { edits, merged, ruling, kind } = place;
+  if (kind === 'moved') return 'moved';
   if (ruling?.spec.type === 'max') return 'the maximum';
   if (ruling?.spec.type === 'min') return 'the minimum';
   if (edits.some(({ value }) => goesBackInTime(value, merged))) return 'the later time';
@@ -56,12 +57,15 @@ function droppedRemark(place: EditedPlace, edit: SiblingEdit): Remark {
 }
 
 /** For a finding that is not about one side's edit. Undefined if only the finding's own text says enough. */
-function placeRemarkText({ kind, edits, merged, needsBase, text, moves, ruling }: EditedPlace): string | undefined {
+function placeRemarkText(place: EditedPlace): string | undefined {
+  const { kind, edits, merged, needsBase, text, move, moveProblem, possibleRemoval, ruling } = place;
+  if (kind === 'moved') return ['lost in the move', 'the move is lost', 'in both places'][move?.copyCount ?? 0];
+  if (possibleRemoval !== undefined) return `may have been removed: ${possibleRemoval}`;
   if (kind === 'duplicated' && isArray(merged)) return `appears ${merged.length} times`;
   if (kind === 'retyped') return `wrong type: ${typeName(merged ?? null)}`;
   if (kind === 'copy') return 'a copy of one side';
   if (needsBase) return 'cannot be checked without the base';
-  if (text !== undefined || moves !== undefined || ruling?.status === 'misfit') return undefined;
+  if (text !== undefined || moveProblem !== undefined || ruling?.status === 'misfit') return undefined;
   if (kind === 'order') return 'no side chose this order';
   if (edits.some(({ outcome }) => outcome === 'unresolved')) return 'left unresolved';
   return merged === undefined ? 'lost, although no side removed it' : 'no side wrote this';
@@ -69,7 +73,7 @@ function placeRemarkText({ kind, edits, merged, needsBase, text, moves, ruling }
 
 /** The worst first. REQUIRES: the merge has a result. */
 export function remarksOn(place: EditedPlace, model: ModelSpec): readonly Remark[] {
-  const { edits, ruling, kind, moves } = place;
+  const { edits, ruling, kind, moveProblem } = place;
   const findings = findingsAt(place);
   const [worst] = findings;
   if (isSameChange(place, model))
@@ -84,7 +88,8 @@ export function remarksOn(place: EditedPlace, model: ModelSpec): readonly Remark
     return [remark('bad', requirementText(place) ?? worst.text)];
 
   const isAboutEdit = ({ fate }: typeof worst) =>
-    moves === undefined && edits.some((edit) => edit.outcome === 'dropped' && fateOfDropped(place, edit) === fate);
+    moveProblem === undefined &&
+    edits.some((edit) => edit.outcome === 'dropped' && fateOfDropped(place, edit) === fate);
   const ofPlace = findings
     .filter((finding) => !isAboutEdit(finding))
     .map((finding) => {
