@@ -12,7 +12,8 @@ import { toPlain } from '../model/tagged';
 import { type MergeCheck, sizeOf } from './check-input';
 import { isDeclarable, type ListedOutcome, type ListedVerdict, rankOfKind } from './conflict-list';
 import type { OwnCheck } from './own-check';
-import { findingsAsGiven, isDefect, type OwnFinding, pathOf, readResult, swappedText } from './own-conflict';
+import { findingsAsGiven, isDefect, type OwnFinding, pathOf, swappedText } from './own-conflict';
+import { readResult } from './read-result';
 import { findSameChanges, sameChangeText } from './same-change';
 import { isDoubtful } from './verdict';
 

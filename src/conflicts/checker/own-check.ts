@@ -27,10 +27,10 @@ import {
   type MergeOutcome,
   type OwnConflict,
   type OwnFinding,
-  readResult,
   swappedText,
 } from './own-conflict';
 import { plainFindingText } from './plain-words';
+import { readResult } from './read-result';
 import { findSameChanges, sameChangeText } from './same-change';
 import { decideVerdict, type Ground, isDoubtful, passes, type Verdict } from './verdict';
 

@@ -1,14 +1,11 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
 
 import { groupBy } from '../../base/collections';
-import { withoutMetadata } from '../../base/couchdb-revision';
 import { countOf } from '../../base/text/count-of';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules';
-import { bodiesOf, hasMetadata } from '../model/ancestry';
 import { isTimestampValue, isWallTime } from '../model/clock';
-import { withoutExtraFields, withoutIgnoredFields } from '../model/declarations';
 import { diff, locationText, valueText, withIdLabels } from '../model/diff';
 import { editedPlaces, replacedIndex, typeName } from '../model/edit-outcomes';
 import type { EditedPlace, SiblingEdit } from '../model/edited-place';
@@ -26,14 +23,12 @@ import {
   textOf,
 } from '../model/field';
 import { sideName } from '../model/intended';
-import { type JsonStrings, mapConflict } from '../model/json-strings';
 import { type ModelSpec, typeText } from '../model/model-spec';
 import { NAMES } from '../model/occurrences';
 import { toPlain } from '../model/tagged';
 import type { TextChange } from '../model/text-changes';
 import { hasLines, hasNewMarkers } from '../model/text-edits';
 import { type Difference, findDifferences } from '../values/differences';
-import { settleNotes } from '../values/notes';
 import { findChangedType } from '../values/restore-types';
 import { judgedPlaces } from './judged-places';
 
@@ -117,41 +112,6 @@ function rankOf(finding: Omit<PlaceFinding, 'text'>): number {
   if (isAllowed) return FATES.indexOf('unexplained') + (isStamp(at) ? 0.8 : 0.7);
   if (isStamp(at) && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'wrong' : fate) + 0.5;
   return FATES.indexOf(fate) - (isDeletionMarker(at) ? 0.5 : 0);
-}
-
-/** Parses the fields that hold JSON text. A result that does not keep them as text gets a `flaw`. */
-function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonStrings | undefined) {
-  if (json === undefined) return { conflict, result };
-
-  const parsed = mapConflict(conflict, json.parse);
-  if ('error' in result) return { conflict: parsed, result };
-
-  // If the whole value is JSON text, the function may return it parsed.
-  const isText = json.names.includes(ROOT) || textOf(json.print(result.value)) === textOf(result.value);
-  const flaw = isText ? result.flaw : 'the result has an array or object in place of JSON text';
-  return { conflict: parsed, result: { ...result, value: json.parse(result.value), flaw } };
-}
-
-/**
- * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and a document's metadata
- * and the differences that are only notes are taken out, as are the fields that the model excludes. `unsettled` is the
- * result with those differences and fields.
- */
-export function readResult(
-  given: Conflict,
-  returned: MergeOutcome,
-  json: JsonStrings | undefined,
-  model: ModelSpec = {},
-) {
-  const body =
-    hasMetadata(given) && 'value' in returned ? { ...returned, value: withoutMetadata(returned.value) } : returned;
-  const { conflict: whole, result } = readJsonText(bodiesOf(given), body, json);
-  const conflict = mapConflict(whole, (value) => withoutIgnoredFields(value, model));
-  if ('error' in result) return { conflict, result, unsettled: result, notes: [], stamps: [] };
-
-  const compared = withoutExtraFields(withoutIgnoredFields(result.value, model), conflict, model);
-  const { value, ...noted } = settleNotes(conflict, { ...result, value: compared }, model);
-  return { conflict, result: { ...result, value }, unsettled: result, ...noted };
 }
 
 /** Words the location of a place. */

@@ -30,7 +30,12 @@ const inputOf = (conflict: string, merge: string) => ({
 it.each([
   ['marker-declared', 'marker-bug', 'bad', /^3 edits, 1 brought back: remote removed tasks\["a"\]/],
   ['marker-declared', 'marker-fix', 'good', /^3 edits, none lost/],
-  ['marker-no-base', 'marker-fix', 'neutral', /lacks tasks\["a"\], which may have been removed: remote has deletedIds.a/],
+  [
+    'marker-no-base',
+    'marker-fix',
+    'neutral',
+    /lacks tasks\["a"\], which may have been removed: remote has deletedIds.a/,
+  ],
   ['marker-no-base', 'marker-bug', 'neutral', /has tasks\["a"\], but it may have been removed/],
   ['move-edit', 'move-fix', 'good', /^2 edits, none lost/],
   ['move-edit', 'move-bug', 'bad', /to folders.garden, but the result has it in both places/],
@@ -48,7 +53,10 @@ describe('a declared tombstone', () => {
     fields: { tasks: { type: 'keyed-list', key: 'id', tombstones: 'gone', ...options } },
   });
   const TIMED = { a: '2026-03-05T09:00:00Z' };
-  const conflictOf = (day: number, gone: Json) => ({ base: version([]), siblings: [version([task('a', day)]), version([], gone)] });
+  const conflictOf = (day: number, gone: Json) => ({
+    base: version([]),
+    siblings: [version([task('a', day)]), version([], gone)],
+  });
 
   it.each<[FieldSpec['conflict'], number, Json, string, string]>([
     [undefined, 1, TIMED, 'good', 'bad'],
@@ -57,11 +65,14 @@ describe('a declared tombstone', () => {
     ['update-wins', 1, TIMED, 'good', 'bad'],
     ['update-wins', 9, TIMED, 'bad', 'warning'],
     ['update-wins', 1, { a: true }, 'bad', 'warning'],
-  ])('under %s, with an item of day %i and the tombstones %j, absence is %s and presence %s', (conflict, day, gone, ...tones) => {
-    const results = [version([], gone), version([task('a', day)], gone)];
-    const verdicts = results.map((result) => verdictOn(conflictOf(day, gone), result, modelWith({ conflict })));
-    expect(verdicts.map((text) => text.split(':')[0])).toEqual(tones);
-  });
+  ])(
+    'under %s, with an item of day %i and the tombstones %j, absence is %s and presence %s',
+    (conflict, day, gone, ...tones) => {
+      const results = [version([], gone), version([task('a', day)], gone)];
+      const verdicts = results.map((result) => verdictOn(conflictOf(day, gone), result, modelWith({ conflict })));
+      expect(verdicts.map((text) => text.split(':')[0])).toEqual(tones);
+    },
+  );
 
   it('removes an item that its side leaves in the list', () => {
     const conflict = { base: version([task('a')]), siblings: [version([task('a')], TIMED), version([task('a')])] };
@@ -123,7 +134,9 @@ describe('a moved item', () => {
   const both = board([card({ votes: 4 })], [card({ votes: 2 })]);
 
   it('has its content judged by the declared types', () => {
-    const model = { fields: { todo: { type: 'keyed-list', conflict: 'update-wins' }, 'done[].votes': 'counter' } } as const;
+    const model = {
+      fields: { todo: { type: 'keyed-list', conflict: 'update-wins' }, 'done[].votes': 'counter' },
+    } as const;
     expect(verdictOn(conflict, board([], [card({ votes: 5 })]), model)).toMatch(/^good: 3 edits, none lost/);
     expect(verdictOn(conflict, board([], [card({ votes: 4 })]), model)).toMatch(/^bad.*as a counter it must be 5/);
   });
@@ -149,7 +162,9 @@ describe('a moved item', () => {
     expect(verdict).toMatch(/^warning.*1 overruled: remote set todo/);
   });
 
-  it('is no counterexample if the merge follows it, and is not excused if the merge does not', { tags: 'long' }, async () => {
+  it('is no counterexample if the merge follows it, and is not excused if the merge does not', {
+    tags: 'long',
+  }, async () => {
     const { counterexample, conflict: own } = await runMergeCheck(inputOf('move-edit', 'move-fix'));
     expect(counterexample?.siblings).not.toEqual(own.siblings);
 

@@ -16,7 +16,8 @@ import { type CallPlan, parseCall, withProperty } from '../../sandbox/modules/ca
 import type { Binding } from '../../sandbox/modules/load-modules';
 import { type ApprovedResult, compareWithExpected } from '../checker/expected';
 import { judgedPlaces } from '../checker/judged-places';
-import { placeText, rankOfPlace, readResult } from '../checker/own-conflict';
+import { placeText, rankOfPlace } from '../checker/own-conflict';
+import { readResult } from '../checker/read-result';
 import { asPassed, type ResultShape } from '../checker/run-call';
 import { type EditedPlace, parseId, type SiblingEdit } from '../model/edited-place';
 import { type Conflict, isList, textOf } from '../model/field';

@@ -65,7 +65,8 @@ function indexMentions(places: readonly EditedPlace[]): ReadonlyMap<string, read
         const isDeletion = isInDeletionField(place) || saysDeleted(entry);
         const inside = isDeletion ? idsIn(entry) : idFieldsOf(entry);
         const ids = [isArray(value) ? entry : idOf(place), ...inside].filter((id) => typeof id !== 'object');
-        for (const id of new Set(ids.map(String))) getOrInsert(mentions, id, () => []).push({ place, edit, isDeletion });
+        for (const id of new Set(ids.map(String)))
+          getOrInsert(mentions, id, () => []).push({ place, edit, isDeletion });
       }
     }
   return mentions;

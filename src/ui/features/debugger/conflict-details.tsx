@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import type { OwnCheck } from '../../../conflicts/checker/own-check';
-import { readResult } from '../../../conflicts/checker/own-conflict';
+import { readResult } from '../../../conflicts/checker/read-result';
 import { raisesQuestion, tableRows, verdictHeadline } from '../../../conflicts/checker/report';
 import { valueText } from '../../../conflicts/model/diff';
 import { isModelGiven } from '../../../conflicts/model/model-spec';

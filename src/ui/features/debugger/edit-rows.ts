@@ -3,8 +3,9 @@ import { countOf } from '../../../base/text/count-of';
 import { truncateEnd } from '../../../base/text/truncate';
 import type { Expectation } from '../../../conflicts/checker/expected';
 import { judgedPlaces } from '../../../conflicts/checker/judged-places';
-import { isStamp, type MergeOutcome, rankOfPlace, readResult } from '../../../conflicts/checker/own-conflict';
+import { isStamp, type MergeOutcome, rankOfPlace } from '../../../conflicts/checker/own-conflict';
 import { titleOf } from '../../../conflicts/checker/plain-words';
+import { readResult } from '../../../conflicts/checker/read-result';
 import type { Tone } from '../../../conflicts/checker/verdict';
 import { inferContainerSpec } from '../../../conflicts/model/containers';
 import { withoutIgnoredFields } from '../../../conflicts/model/declarations';
@@ -369,7 +370,7 @@ interface PlacedRow {
   readonly row: EditRow;
 }
 
-/** The row of a move shows the edits of the item's content too, so only those that went wrong need their own. */
+/** The row of a move shows the item's content too, so only the edits of it that went wrong need rows of their own. */
 function withoutKeptContent(rows: readonly PlacedRow[]): readonly PlacedRow[] {
   const isContent = ({ move, kind }: EditedPlace) => move !== undefined && kind !== 'moved';
   return rows.filter(({ place, row }) => !isContent(place) || row.tone !== 'good');

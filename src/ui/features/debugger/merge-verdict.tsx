@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import type { OwnCheck } from '../../../conflicts/checker/own-check';
-import { readResult } from '../../../conflicts/checker/own-conflict';
+import { readResult } from '../../../conflicts/checker/read-result';
 import {
   callLine,
   coverageLines,
