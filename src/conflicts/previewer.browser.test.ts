@@ -7,7 +7,7 @@ const SLOW = "() => { for (const text = 'a'.repeat(4e6); ; ) text.indexOf('ab');
 const JOIN = '(base, siblings) => siblings.flat().sort().join("+")';
 
 it('stops a slow function but not a slow start, and then previews the next function', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
   let finish = (_: DebugRun): void => {};
   const previewer = new Previewer((_, preview) => finish(preview));
@@ -23,9 +23,17 @@ it('stops a slow function but not a slow start, and then previews the next funct
   vi.advanceTimersByTime(60_000);
   expect(await resultOf(first)).toMatchObject({ value: 'ink+pen' });
 
+  // After a slow start, the function gets more time.
+  const second = preview(JOIN);
+  vi.advanceTimersByTime(30_000);
+  expect(await resultOf(second)).toMatchObject({ value: 'ink+pen' });
+
   const slow = preview(SLOW);
-  vi.advanceTimersByTime(10_000);
-  expect((await slow).failure?.error).toContain('stopped after 10 seconds');
+  vi.advanceTimersByTime(60_000);
+  expect((await slow).failure?.error).toContain('stopped after 60 seconds');
 
   expect(await resultOf(preview(JOIN))).toMatchObject({ value: 'ink+pen' });
+  const slowAgain = preview(SLOW);
+  vi.advanceTimersByTime(10_000);
+  expect((await slowAgain).failure?.error).toContain('stopped after 10 seconds');
 });

@@ -10,11 +10,18 @@ import type { MergeWorker } from './merge.worker';
 
 /** The sandbox limits only the number of steps. One step, such as a string search, can still be slow. */
 const LIMIT_SECONDS = 10;
+/** A computer that is slow to start the sandbox is slow to run it too, so the limit grows with the time of the start. */
+const LIMIT_IN_STARTS = 10;
+const MAX_LIMIT_SECONDS = 60;
+
+/** The `name` of the failure of a preview that exceeded its limit. */
+export const TIMED_OUT = 'TimedOut';
 
 export class Previewer {
   #worker: WorkerClient<MergeWorker> | undefined;
   #isBusy = false;
   #next: MergeCheckInput | undefined;
+  #limitSeconds = LIMIT_SECONDS;
   #stopTimer = (): void => {};
 
   constructor(private readonly onPreview: (request: MergeCheckInput, preview: DebugRun) => void) {}
@@ -42,7 +49,7 @@ export class Previewer {
 
     const preview = async (): Promise<DebugRun> => {
       // The limit is for the user's function, so it must not include the start of the sandbox.
-      if (isCold) await worker.call('warmUp');
+      if (isCold) await this.#warmUp(worker);
       if (worker === this.#worker) this.#startTimer(request);
       return worker.call('debug', request);
     };
@@ -52,15 +59,23 @@ export class Previewer {
     );
   }
 
-  #startTimer(request: MergeCheckInput): void {
-    this.#stopTimer = realClock.after(LIMIT_SECONDS * 1000, () =>
-      this.#failPreview(request, `stopped after ${LIMIT_SECONDS} seconds: a merge this slow would block its node`),
-    );
+  async #warmUp(worker: WorkerClient<MergeWorker>): Promise<void> {
+    const startMs = realClock.nowMs();
+    await worker.call('warmUp');
+
+    const scaled = Math.round((LIMIT_IN_STARTS * (realClock.nowMs() - startMs)) / 1000);
+    this.#limitSeconds = Math.min(MAX_LIMIT_SECONDS, Math.max(LIMIT_SECONDS, scaled));
   }
 
-  #failPreview(request: MergeCheckInput, message: string): void {
+  #startTimer(request: MergeCheckInput): void {
+    const seconds = this.#limitSeconds;
+    const message = `stopped after ${seconds} seconds: the merge is very slow, or this computer is overloaded`;
+    this.#stopTimer = realClock.after(seconds * 1000, () => this.#failPreview(request, message, TIMED_OUT));
+  }
+
+  #failPreview(request: MergeCheckInput, message: string, name?: string): void {
     this.close();
-    this.#finishPreview(request, { failure: { error: message } });
+    this.#finishPreview(request, { failure: { error: message, name } });
   }
 
   #finishPreview(request: MergeCheckInput, preview: DebugRun): void {

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import type { DebugRun } from '../../../conflicts/calls/debug-run';
 import type { ModuleStatus } from '../../../conflicts/debug-protocol';
 import { CRDT_TEMPLATES } from '../../../conflicts/examples';
+import { TIMED_OUT } from '../../../conflicts/previewer';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';
@@ -83,7 +84,9 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
         </div>
       </div>
       <CodeEditor isTall label={file || MAIN_FILE} text={text} mark={mark} onChange={changeText} />
-      {run.failure && isChunkError(run.failure.error) && <Button onClick={retry}>Retry preview</Button>}
+      {run.failure && (run.failure.name === TIMED_OUT || isChunkError(run.failure.error)) && (
+        <Button onClick={retry}>Retry preview</Button>
+      )}
       <ConsoleOutput lines={consoleLines(run)} />
     </div>
   );
