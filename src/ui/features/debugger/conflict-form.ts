@@ -18,7 +18,7 @@ import { readLiteral } from '../../../conflicts/values/read-literal';
 import { readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
 import { storedMergeFunction } from '../../state/merge-function-draft';
 import { isEqual, WorkDocument } from '../../state/work-document';
-import { type ClusterConflict, useClusterConflict } from './cluster-conflict';
+import { type ClusterConflict, hasTexts, restoreClusterConflict, useClusterConflict } from './cluster-conflict';
 import { importsFromFolder } from './dropped-folder';
 
 const MAX_REPLACED = 5;
@@ -113,6 +113,7 @@ export function loadForm(): Promise<void> {
   loading ??= Promise.all([storedWork.load(), storedMergeFunction.load()]).then(() => {
     const { form, replaced } = storedWork.value;
     useConflictForm.setState({ code: undefined, ...form, replaced });
+    restoreClusterConflict([form.base, ...form.siblings], useConflictForm.getState().generation);
   });
   return loading;
 }
@@ -146,13 +147,18 @@ useConflictForm.subscribe((state, before) => {
   storedMergeFunction.set({ text: state.code, options: { mergeCall: state.call?.trim() || undefined, mergeImports } });
 });
 
-/** Undefined unless the form holds the siblings of a key on a cluster. */
-export function useConflictOnCluster(): ClusterConflict | undefined {
+/** Undefined unless the form came from the siblings of a key on a cluster. The user may have edited them since. */
+export function useOriginOnCluster(): ClusterConflict | undefined {
   const conflict = useClusterConflict((state) => state.conflict);
-  const isShown = useConflictForm(
-    ({ generation, siblings }) => generation === conflict?.generation && siblings.length === conflict.sides.length,
-  );
-  return isShown ? conflict : undefined;
+  const isOrigin = useConflictForm(({ generation }) => generation === conflict?.generation);
+  return isOrigin && conflict?.sides.length ? conflict : undefined;
+}
+
+/** Undefined unless the form holds the siblings of a key on a cluster, and their base. */
+export function useConflictOnCluster(): ClusterConflict | undefined {
+  const conflict = useOriginOnCluster();
+  const isUnchanged = useConflictForm(({ base, siblings }) => conflict && hasTexts(conflict, [base, ...siblings]));
+  return isUnchanged ? conflict : undefined;
 }
 
 export function editForm(change: Partial<ConflictForm>): void {

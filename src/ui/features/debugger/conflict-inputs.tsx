@@ -25,6 +25,7 @@ import {
   setExpected,
   useConflictForm,
   useConflictOnCluster,
+  useOriginOnCluster,
 } from './conflict-form';
 import { importConflict, setField, useIsListed } from './conflict-import';
 import { DraftDialog } from './draft-dialog';
@@ -118,6 +119,7 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
   const { base, siblings, note, replaced } = useConflictForm();
   const isListed = useIsListed();
   const cluster = useConflictOnCluster();
+  const isNoteOutdated = useOriginOnCluster() !== cluster;
   const [importError, setImportError] = useState<string>();
   const reportFailure = useCallback((loading: Promise<void>) => {
     setImportError(undefined);
@@ -156,6 +158,8 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
   const columns = versionColumns({ base: undefined, siblings }, cluster, false);
   const fields = [columns.base, ...columns.sides].map(({ name, detail, colour }, i) => ({
     text: i === 0 ? base : (siblings[i - 1] ?? ''),
+    // The label changes as the user types over a cluster's version, and the field must keep the focus.
+    id: i === 0 ? 'base' : sideName(i - 1),
     label: name,
     colour: versionColours(colour).ink,
     // The call knows a cluster's versions by their positions.
@@ -172,14 +176,14 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
           Restore your previous work
         </Button>
       )}
-      {note !== '' && (
+      {note !== '' && !isNoteOutdated && (
         <p role="status" className="text-xs break-words text-ink-2">
           {note}
         </p>
       )}
       <div className="space-y-1.5">
-        {fields.map(({ text, label, colour, detail }, i) => (
-          <label key={label} className="block text-xs leading-5">
+        {fields.map(({ id, text, label, colour, detail }, i) => (
+          <label key={id} className="block text-xs leading-5">
             <span className="font-semibold" style={{ color: colour }}>
               {label}
             </span>{' '}

@@ -3,7 +3,7 @@
 
 import { flushSync } from 'react-dom';
 import { assert, describe, expect, it } from 'vitest';
-import { commands, page } from 'vitest/browser';
+import { commands, page, userEvent } from 'vitest/browser';
 import { conflictLink } from '../../../conflicts/checker/conflict-link';
 import { readConflictExport } from '../../../interop/data/database-export';
 import { currentHash, replaceHash } from '../../browser/address';
@@ -305,10 +305,30 @@ describe('the table of edits', () => {
     await openResolve();
     await expect.element(field('Or store the result of your merge function')).toHaveValue('{"budget":80}');
 
+    const returnWith = async (code: string) => {
+      await mount(<ConflictPage />, { lab });
+      editForm({ code });
+      await expect.element(verdict).toHaveTextContent('which no side wrote');
+      await openResolve();
+    };
+    await returnWith('(base, a, b) => ({ budget: 110, note: undefined, at: new Date(0) })');
+    await expect
+      .element(field('Or store the result of your merge function'))
+      .toHaveValue('{"budget":110,"at":"1970-01-01T00:00:00.000Z"}');
+    await returnWith('(base, a, b) => ({ budget: 110, seen: new Set([1]) })');
+    await expect.element(dialog).toHaveTextContent('Nodes store JSON, which cannot hold new Set([1]), so your');
+
     await lab.put('trip', { budget: 1 });
     await openResolve();
     await expect.element(dialog).toHaveTextContent('The siblings have changed since you debugged them');
     expect(dialog).not.toHaveTextContent('Or store the result');
+
+    await mount(<ConflictPage />, { lab });
+    await field('phone').click();
+    await userEvent.keyboard('  ');
+    await expect.element(field('Local')).toHaveFocus();
+    editForm({ base: '1', siblings: ['2', '1'] });
+    await expect.element(edits).toHaveTextContent(/^Base\s*Local\s*Remote/);
   });
 });
 

@@ -6,9 +6,9 @@ import { commonAncestors } from '../../../trace/projections/version-graph';
 import { navigate } from '../../browser/address';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { useRuns } from '../../state/runs';
+import { shownRun, useRuns } from '../../state/runs';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { type ClusterConflict, useClusterConflict } from './cluster-conflict';
+import { type ClusterConflict, setClusterConflict } from './cluster-conflict';
 import { formFromExample, loadForm, replaceForm, useConflictForm } from './conflict-form';
 
 /** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
@@ -52,9 +52,17 @@ export async function debugConflict(
   const note = `These are the siblings of "${key}" on the cluster.`;
   replaceForm({ ...formFromExample({ ...conflict, model: {}, mergeFunction, call, imports }), note });
 
-  const { generation, siblings: texts } = useConflictForm.getState();
-  const origin = { lab, run: useRuns.getState().shown, key, generation, texts, ...nameVersions(lab, key, ids) };
-  useClusterConflict.setState({ conflict: origin, result: undefined });
+  const { generation, base, siblings } = useConflictForm.getState();
+  const runs = useRuns.getState();
+  setClusterConflict({
+    source: { run: runs.shown, lab },
+    runName: shownRun(runs)?.name,
+    key,
+    generation,
+    texts: [base, ...siblings],
+    values: conflict.siblings.flatMap((value) => JSON.stringify(value) ?? []),
+    ...nameVersions(lab, key, ids),
+  });
   useUiStore.getState().choose({ dialog: undefined });
   navigate(DEBUG_CONFLICT_ROUTE);
 }

@@ -55,8 +55,8 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
     (a, b) => Number(a.value === undefined) - Number(b.value === undefined),
   );
   const ids = versions.map(({ dot }) => versionId(dot));
-  const debugged = debuggedResult(lab, keyName, ids);
-  const ofFunction = debugged?.isOutdated ? undefined : debugged?.value;
+  const debugged = debuggedResult(lab, keyName, ids, siblings ?? []);
+  const ofFunction = debugged !== undefined && 'value' in debugged ? debugged.value : undefined;
   const suggestion = ofFunction === undefined ? (proposal.threeWay ?? proposal.union) : ofFunction;
   const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
   const value = parseValueInput(merged.text, merged.type);
@@ -121,8 +121,8 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
               />
               {debugged !== undefined && ofFunction === undefined && (
                 <p role="status">
-                  {debugged.isOutdated
-                    ? 'The siblings have changed since you debugged them, so your function’s result is not filled in.'
+                  {'problem' in debugged
+                    ? `${debugged.problem}, so your function’s result is not filled in.`
                     : 'Your merge function deletes the key.'}
                 </p>
               )}
