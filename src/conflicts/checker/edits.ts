@@ -32,6 +32,9 @@ import { advanceDate, advanceHlc, inTimeFormatOf } from './timestamps';
 
 export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
 
+/** What most edits of a collection are. Only `balanced` ones may empty it. */
+export type EditMix = 'balanced' | 'additions' | 'updates';
+
 export interface EditContext {
   /** An index into CLIENTS. */
   readonly client: number;
@@ -41,8 +44,7 @@ export interface EditContext {
   readonly where: RandomStream;
   /** Chooses the operation and the new value. */
   readonly what: RandomStream;
-  /** If true, edits mostly add items, so that collections get large. */
-  readonly grows: boolean;
+  readonly mix: EditMix;
   /** The tombstones of the collection being edited. Their items are never added again. */
   readonly tombstones?: OptionalJson;
 }
@@ -286,7 +288,8 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
     ...(spec.growOnly ? [] : ['remove']),
     ...(spec.moves ? ['move'] : []),
   ];
-  const adds = where.chance(context.grows ? 0.85 : canUpdate ? 0.3 : 0.55);
+  const additionChances = { balanced: canUpdate ? 0.3 : 0.55, additions: 0.85, updates: 0.2 };
+  const adds = where.chance(additionChances[context.mix]);
   if (adds || entries.length === 0 || operations.length === 0) {
     const entry = newEntry(field, new Set([...current.keys(), ...original.keys()]), context);
     const position = spec.appendOnly || what.chance(0.4) ? entries.length : what.integer(0, entries.length);
@@ -303,7 +306,8 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
   if (spec.tombstones !== undefined && !original.has(id)) return value;
   const rest = entries.filter(([other, twin]) => other !== id && !(spec.repeats && textOf(twin) === textOf(part)));
   if (operation === 'move') return fromEntries(field, rest.toSpliced(what.integer(0, rest.length), 0, [id, part]));
-  return fromEntries(field, !context.grows && spec.tombstones === undefined && what.chance(0.08) ? [] : rest);
+  const mayEmpty = context.mix === 'balanced' && spec.tombstones === undefined;
+  return fromEntries(field, mayEmpty && what.chance(0.08) ? [] : rest);
 }
 
 const MAX_ATTEMPTS = 8;

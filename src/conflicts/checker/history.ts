@@ -5,12 +5,18 @@ import { pick, type RandomStream, randomStream } from '../../base/random';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { type Conflict, isPresent, textOf } from '../model/field';
 import type { Coverage } from './coverage';
-import { CLIENTS, editValue } from './edits';
+import { CLIENTS, type EditMix, editValue } from './edits';
 import { checkConflict, isUsableResult, LAWS, type Subject, type Violation } from './laws';
 
 const CONFLICTS_PER_HISTORY = 5;
-/** Every 50th history grows its collections to dozens of items. */
-const GROWTH_INTERVAL = 50;
+/** Enough to grow a collection by dozens of items, or to reach most items of a long one. */
+const EDITS_PER_CLIENT = { additions: 10, updates: 30 };
+
+export interface History {
+  readonly start: OptionalJson;
+  readonly seed: number;
+  readonly mix: EditMix;
+}
 
 /** An edit, stored as random seeds so that it stays valid when minimisation removes earlier edits. */
 interface Step {
@@ -20,27 +26,23 @@ interface Step {
   readonly deletes: boolean;
 }
 
-interface Round {
-  readonly seed: number;
+interface Round extends Omit<History, 'start'> {
   readonly index: number;
   readonly base: OptionalJson;
   readonly steps: readonly Step[];
 }
 
-const favoursGrowth = (seed: number): boolean => seed % GROWTH_INTERVAL === 0;
-
 /** Plays one history. Returns its first violation, shrunk to as few edits as possible. */
 export function* playHistory(
   subject: Subject,
-  start: OptionalJson,
-  seed: number,
+  { start, seed, mix }: History,
   coverage?: Coverage,
 ): Steps<Violation | undefined> {
   const random = randomStream(seed, 'merge history');
   let base = start;
   for (let index = 0; index < CONFLICTS_PER_HISTORY; index++) {
-    const editsPerClient = favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5]);
-    const round = { seed, index, base, steps: drawRandomEdits(random, editsPerClient) };
+    const editsPerClient = mix === 'balanced' ? pick(random, [1, 1, 2, 3, 5]) : EDITS_PER_CLIENT[mix];
+    const round = { seed, mix, index, base, steps: drawRandomEdits(random, editsPerClient) };
     const conflict = buildConflictFromEdits(subject, round, coverage);
     if (conflict === undefined) continue;
     const outcome = yield* checkConflict(subject, conflict);
@@ -72,7 +74,7 @@ function drawRandomEdits(random: RandomStream, editsPerClient: number): readonly
 /** Applies each client's edits to the base. Returns undefined if they do not produce a conflict. */
 function buildConflictFromEdits(
   { root, code, deletes }: Subject,
-  { seed, index, base, steps }: Round,
+  { seed, mix, index, base, steps }: Round,
   coverage?: Coverage,
 ): Conflict | undefined {
   const values = new Map<number, OptionalJson>();
@@ -89,7 +91,7 @@ function buildConflictFromEdits(
     const ownSteps = steps.slice(0, position).filter((other) => other.client === client).length;
     const next =
       operation === undefined
-        ? editValue(root, value, base, { client, round: seed + index, where, what, grows: favoursGrowth(seed) })
+        ? editValue(root, value, base, { client, round: seed + index, where, what, mix })
         : code.edit(operation, value, {
             client: CLIENTS[client] ?? '',
             id: `${CLIENTS[client]}-${index + 1}-${ownSteps + 1}`,

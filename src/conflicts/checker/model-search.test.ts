@@ -75,3 +75,25 @@ it('an async isEqual is found in the sandbox too', async () => {
   });
   expect(text).toMatch(/\n\nCounterexample.*isEqual must not be async/);
 });
+
+it.each([
+  ['one item', (id: string) => id === 't27'],
+  ['one item of a long list', (id: string, length: number) => id === 't27' && length > 20],
+])('the search finds a merge that loses only the edits of %s', async (_, isSkipped) => {
+  const tasks = Array.from({ length: 30 }, (_, i) => ({ id: `t${10 + i}`, title: `Task ${i}` }));
+  const merge = (...versions: (typeof tasks)[]) => {
+    const [old, ours, theirs] = versions.map((list) => new Map(list.map(({ id, title }) => [id, title])));
+    return [...new Set(versions.flat().map(({ id }) => id))].sort().flatMap((id) => {
+      const titles = [ours?.get(id), theirs?.get(id)].filter((title) => title !== undefined);
+      if (old?.has(id) && titles.length < 2) return [];
+
+      const changed = isSkipped(id, versions[0]?.length ?? 0) ? [] : titles.filter((title) => title !== old?.get(id));
+      return { id, title: changed.sort()[0] ?? old?.get(id) ?? titles.sort()[0] };
+    });
+  };
+
+  const model = { fields: { $: 'keyed-list', '[].title': 'register' } };
+  const input = { base: tasks, siblings: [tasks.slice(1), tasks.slice(0, -1)], model };
+  const { counterexample } = await runMergeCheck(input, { module: { merge }, call: 'merge(base, local, remote)' });
+  expect(counterexample?.message).toContain('title of item "t27"');
+});

@@ -25,14 +25,17 @@ import { type Assumptions, resolveModel } from '../model/resolve-model';
 import { equalVersions, resemblesUserData } from './calling';
 import type { MergeCheck } from './check-input';
 import { Coverage } from './coverage';
+import { excerptOf } from './excerpt';
 import { fallsBelowMinimum } from './field-rules';
-import { playHistory } from './history';
+import { type History, playHistory } from './history';
 import { checkConflict, LAWS, type Law, type Subject, type Violation } from './laws';
 import { type Observation, observeSituations } from './observations';
 import type { MergeResult } from './run-call';
 import type { LoadedCode } from './user-code';
 
 const HISTORIES_PER_BATCH = 20;
+/** Of this many histories, one adds many items, and one updates many items if a collection is long. */
+const DENSE_INTERVAL = 50;
 
 export interface Search {
   readonly check: MergeCheck;
@@ -175,6 +178,32 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
 }
 
+/**
+ * Most histories start from an excerpt of the value, unless the user's own edits or invariant may need the rest. A bug
+ * may need the whole value too, so the first history from each of `starts` gets it, as do those with many edits.
+ */
+function historyOf({ root, code }: Subject, starts: readonly OptionalJson[], seed: number): History {
+  const start = starts[seed % starts.length];
+  if (seed % DENSE_INTERVAL === 0) return { start, seed, mix: 'additions' };
+
+  const whole = { start, seed, mix: 'balanced' } as const;
+  if (seed <= starts.length || code.editNames.length > 0) return whole;
+
+  const [first] = starts;
+  const updatesLongValue =
+    seed % DENSE_INTERVAL === DENSE_INTERVAL / 2 && isPresent(first) && excerptOf(root, first, seed) !== first;
+  if (updatesLongValue) return { start: first, seed, mix: 'updates' };
+
+  const excerpt = isPresent(start) ? excerptOf(root, start, seed) : start;
+  const isValid =
+    excerpt === start || code.checkInvariant(excerpt, { base: excerpt, siblings: [excerpt, excerpt] }) === undefined;
+  return isValid ? { ...whole, start: excerpt } : whole;
+}
+
+function playSeed(subject: Subject, starts: readonly OptionalJson[], seed: number, coverage: Coverage) {
+  return playHistory(subject, historyOf(subject, starts, seed), coverage);
+}
+
 export function* runTrialRelaxingModel(search: Search, assumptions: Assumptions = new Map()): Steps<Trial> {
   const trial = yield* runViolationSearch(search, assumptions);
   const property = trial.violation?.allowedBy;
@@ -202,13 +231,10 @@ function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Tr
   if ('law' in given) return failedWith(given, false);
 
   const starts = startingValues(check, subject);
-  const playSeed = (run: Sandbox, seed: number) =>
-    playHistory(buildSubject(search, root, run), starts[seed % starts.length], seed, coverage);
+  const play = (run: Sandbox, seed: number) => playSeed(buildSubject(search, root, run), starts, seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
     // Detecting an idempotence violation takes two merges, so replay the whole history instead of the one conflict.
-    const outcome = yield* found.law === 'idempotence'
-      ? playSeed(code.sandbox, seed - 1)
-      : checkConflict(subject, found);
+    const outcome = yield* found.law === 'idempotence' ? play(code.sandbox, seed - 1) : checkConflict(subject, found);
     return outcome !== undefined && 'law' in outcome ? outcome : 'clean';
   }
   let seed = 1;
@@ -217,7 +243,7 @@ function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Tr
     const end = seed + HISTORIES_PER_BATCH;
     function* playBatch(run: Sandbox): Steps<Violation | 'clean'> {
       while (seed < end && !isSearchDone()) {
-        const violation = yield* playSeed(run, seed);
+        const violation = yield* play(run, seed);
         seed++;
         if (violation !== undefined) return violation;
       }
@@ -243,8 +269,7 @@ export function* scoreModelFit(search: Search, { root, model }: Trial): Steps<nu
   const starts = startingValues(search.check, subjectForSandbox(search.code.sandbox));
   const coverage = new Coverage(root);
   function* playFitHistories(run: Sandbox): Steps<void> {
-    for (let seed = 1; seed <= FIT_HISTORIES; seed++)
-      yield* playHistory(subjectForSandbox(run), starts[seed % starts.length], seed, coverage);
+    for (let seed = 1; seed <= FIT_HISTORIES; seed++) yield* playSeed(subjectForSandbox(run), starts, seed, coverage);
   }
   if (!search.code.canBatch()) yield* playFitHistories(search.code.sandbox);
   else search.code.sandbox.batch((run) => playFitHistories(run).next());

@@ -67,7 +67,7 @@ function contextFor(client: number, step: number): EditContext {
     chance: () => false,
     sample: (items, count) => items.slice(0, count),
   };
-  return { client, round: 1, where: stream, what: stream, grows: false };
+  return { client, round: 1, where: stream, what: stream, mix: 'balanced' };
 }
 
 export const valueAt = ({ parent }: Site, document: OptionalJson): OptionalJson =>
