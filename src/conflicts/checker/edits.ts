@@ -1,4 +1,5 @@
 // Applies one random edit that the data model allows.
+import { getOrInsert } from '../../base/collections';
 import { pick, type RandomStream, randomStream } from '../../base/random';
 import { isDate } from '../../base/text/date-text';
 import type { Json } from '../../protocol/value';
@@ -312,15 +313,23 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
 
 const MAX_ATTEMPTS = 8;
 
-export function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext): [string, Json] | undefined {
-  const { spec, item, samples } = field;
+/** The entries of a collection in the user's data, and the values of each of its key fields. */
+function knownEntriesOf({ spec, samples }: Field) {
   const known = distinct(samples.flatMap((one) => (isArray(one) ? one : Object.keys(one ?? {}))));
+  const valuesAt = (path: string) => distinct(known.map((one) => propertyAt(one, path) ?? null));
+  return { known, knownKeys: keyFields(spec).map((path) => [path, valuesAt(path)] as const) };
+}
+
+/** Cached, because a search adds thousands of entries to one collection. */
+const knownEntries = new WeakMap<Field, ReturnType<typeof knownEntriesOf>>();
+
+export function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext): [string, Json] | undefined {
+  const { spec, item } = field;
+  const { known, knownKeys } = getOrInsert(knownEntries, field, () => knownEntriesOf(field));
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const drawValue = (from: readonly Json[] = known) =>
       nthValue(from, context.where.integer(0, from.length + attempt * (2 + taken.size)));
-    const key = keyFields(spec).map(
-      (path) => [path, drawValue(distinct(known.map((one) => propertyAt(one, path) ?? null)))] as const,
-    );
+    const key = knownKeys.map(([path, values]) => [path, drawValue(values)] as const);
     const withKey = (value: Json) => key.reduce((keyed, [path, part]) => withProperty(keyed, path, part), value);
     const identity =
       spec.key !== undefined ? withKey({}) : spec.values ? pick(context.where, spec.values) : drawValue();

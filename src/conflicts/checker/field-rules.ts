@@ -23,6 +23,7 @@ import {
   isPathWithin,
   isPresent,
   isRecord,
+  isSame,
   isStamp,
   itemId,
   propertyAt,
@@ -72,6 +73,8 @@ const changeError = ({ field, at, before, after }: Change, reason: string): Fiel
 export function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson, stamps = false): boolean {
   if (field.spec.type === 'version')
     return Boolean(field.spec.stamped) === stamps && compareFieldValues(field.spec, merged, expected) < Number(stamps);
+  if (allFields(field).every(({ spec }) => spec.type !== 'version')) return false;
+
   return entryParts(field, [expected, merged]).some(
     ([child, [part, result]]) => part !== undefined && lowersVersion(child, part, result, stamps),
   );
@@ -371,6 +374,9 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
   const opaque: Field = { ...field, spec: { type: 'register' } };
   for (const id of new Set([entries.ours, entries.theirs, entries.merged].flatMap((side) => [...side.keys()]))) {
     const parts = mapMerge(entries, (side) => side.get(id));
+    const isUntouched = [parts.ours, parts.theirs, parts.merged].every((part) => isSame(part, parts.base));
+    if (isUntouched && isCollection(spec)) continue;
+
     const child = entryField(field, id) ?? opaque;
     const path = entryPath(field, at, id);
 
@@ -440,6 +446,8 @@ export function findMisplacedItems(base: Items, sides: readonly Items[], merged:
 
 /** True if concurrent decrements take a counter below its `min`. The model does not define that result. */
 export function fallsBelowMinimum(field: Field, [base, ours, theirs]: readonly OptionalJson[]): boolean {
+  if (allFields(field).every(({ spec }) => spec.min === undefined)) return false;
+
   const { type, min = -Infinity } = field.spec;
   if (!isPresent(ours) || !isPresent(theirs) || type === 'lww') return false;
   if (type === 'counter') return counterSum({ base, ours, theirs }) < min;

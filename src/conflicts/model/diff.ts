@@ -13,6 +13,7 @@ import {
   isList,
   isObject,
   isRecord,
+  isSame,
   itemPath,
   propertyOf,
   propertyPath,
@@ -54,6 +55,8 @@ export function diff(field: Field, before: OptionalJson, after: OptionalJson, at
   const changes = [...new Set([...old.keys(), ...now.keys()])].flatMap((id): readonly Change[] => {
     const a = old.get(id) === undefined ? missing : old.get(id);
     const b = now.get(id) === undefined ? missing : now.get(id);
+    if (isSame(a, b)) return [];
+
     const child = a === undefined || b === undefined ? field.children.get(id) : entryField(field, id);
     const path = entryLocation(spec, at, id);
     if (child !== undefined) return diff(child, a, b, path);

@@ -101,7 +101,8 @@ export const keyFields = ({ key = [] }: FieldSpec): readonly string[] => (typeof
 /** The values that identify a list item: its key fields, or else the whole item. */
 const keyOf = (spec: FieldSpec, item: Json): readonly OptionalJson[] =>
   spec.key === undefined ? [item] : keyFields(spec).map((name) => propertyAt(item, name));
-export const itemId = (spec: FieldSpec, item: Json): string => keyOf(spec, item).map(textOf).join();
+export const itemId = (spec: FieldSpec, item: Json): string =>
+  typeof spec.key === 'string' ? textOf(propertyAt(item, spec.key)) : keyOf(spec, item).map(textOf).join();
 
 /** The ids that occur more than once in a list. */
 export function repeatedIds(spec: FieldSpec, list: OptionalJson): readonly string[] {
