@@ -127,25 +127,31 @@ test('Now makes a race, a fault can interrupt a write, and the Story says both',
   await expect(operations(page).last()).toContainText('During this put: n2 crashes.');
 });
 
-test('Now is offered while the lab plays, for a fault and for a client’s second request', async ({ page }) => {
+test('Now is offered only in a paused lab, for a client’s second request and for a queued fault', async ({ page }) => {
   await openQuiet(page);
-  // Without narration, the clock does not hurry through the wait.
   await inPage(page, async (lab) => {
-    Object.assign(lab, { narrate: async () => undefined });
-    await lab.speed(0.001);
-    await lab.setLink('n1', 'n2', { latency: 400 });
-    await lab.setLink('n1', 'n5', { latency: 400 });
+    await lab.pauseNode('n2');
     await lab.play();
   });
+  await chooseVia(page, 'n2');
   await putByHand(page, 'cart:alice', 'pen');
+  await chooseVia(page, 'n1');
   await button(client(page), 'Get').click();
+  await expect(next(page)).toContainText('which waits for a paused node');
+  await expect(button(next(page), 'Now')).toBeHidden();
+
+  await button(page, 'Pause').click();
   await button(next(page), 'Now').click();
   await expect(queue(page)).toContainText('phone gave up on its put');
 
+  await clientTab(page, 'laptop').click();
+  await button(client(page), 'Get').click();
   await runCommand(page, 'Crash n1');
+  await expect(next(page)).toContainText('Then: crash n1');
+  await button(next(page), 'Now').click();
   await expect(next(page)).toContainText('Next: crash n1');
   await button(next(page), 'Now').click();
-  await expect(liveNodes(page)).toHaveCount(4);
+  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'NodeKilled' }).length)).toBe(1);
   expect(
     await inPage(page, (lab) =>
       lab.events({ kind: 'RequestAnswered' }).filter((e) => 'outcome' in e && e.outcome === 'ok'),

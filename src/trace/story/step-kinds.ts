@@ -34,6 +34,9 @@ export const isOutcome = (beat: Beat): boolean => isOneOf(OUTCOMES, beat);
 
 export const isLoss = ({ kind }: Beat): boolean => kind === 'write-lost' || kind === 'write-discarded';
 
+/** A lost write, or an outcome other than a plain success. */
+export const isBadNews = (beat: Beat): boolean => isLoss(beat) || (isOutcome(beat) && beat.tone !== 'success');
+
 /** Whether nobody may miss the step: an outcome, a lost write or a fault. */
 export const isDecisive = (step: Beat): boolean => isOutcome(step) || isLoss(step) || step.topic === 'fault';
 

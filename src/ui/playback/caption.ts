@@ -4,7 +4,7 @@ import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { requestsUnderWay } from '../../trace/facts/request-progress';
 import type { Beat } from '../../trace/story/beat';
 import type { CaptionedBeat } from '../../trace/story/captioned-beat';
-import { isDecisive, isLoss, isOutcome, isSetback } from '../../trace/story/step-kinds';
+import { isBadNews, isDecisive, isSetback } from '../../trace/story/step-kinds';
 import type { ViewPosition } from '../state/ui-store';
 import { traceIndexOf } from '../state/view-at';
 import { MIN_CAPTION_MS, readingMs } from './caption-time';
@@ -20,14 +20,12 @@ const FILLING_MS = 200;
 const MAX_LATE_CAPTIONS = 8;
 
 /**
- * How the live captions follow the clock. With `paced` each is read in turn, and with `hurried` only the results
- * appear, briefly. With `trailing` and `stopped`, the caption is the latest beat.
+ * How the live captions follow the clock. With `paced` each is read in turn, and with `hurried` only bad news
+ * appears, briefly. With `trailing` and `stopped`, the caption is the latest beat.
  */
 export type Captioning = 'paced' | 'hurried' | 'trailing' | 'stopped';
 
 const beatsOf = ({ story }: Now): readonly CaptionedBeat[] => story?.beats ?? [];
-
-const isBadNews = (beat: Beat): boolean => isLoss(beat) || (isOutcome(beat) && beat.tone !== 'success');
 
 /** Whether the beat says how something ended, and not how it got there. */
 export function isResult(beat: CaptionedBeat): boolean {
@@ -56,12 +54,8 @@ export function unreadBeats({ readIds, overtakenIndex }: Caption, now: Now): rea
   return recent.length > 0 ? recent : unread.slice(-1);
 }
 
-const unreadResult = ({ readIds }: Caption, now: Now): CaptionedBeat | undefined =>
-  beatsOf(now).find((beat) => !readIds.has(beat.id) && isResult(beat));
-
-/** Whether the user has had a moment for each result so far. */
-export const areResultsShown = (caption: Caption, now: Now): boolean =>
-  unreadResult(caption, now) === undefined && now.ms >= dueAtMs(caption, 'hurried');
+const unreadBadNews = ({ readIds }: Caption, now: Now): CaptionedBeat | undefined =>
+  beatsOf(now).find((beat) => !readIds.has(beat.id) && isBadNews(beat));
 
 function markRead(caption: Caption, now: Now, isRead: (beat: Beat, position: number) => boolean): Caption {
   const read = beatsOf(now).filter((beat, position) => caption.readIds.has(beat.id) || isRead(beat, position));
@@ -76,6 +70,14 @@ export function overtake(caption: Caption, now: Now): Caption {
   const { current, shownAtMs } = caption;
   const readAtMs = current !== undefined && isBadNews(current) ? shownAtMs + MIN_CAPTION_MS : 0;
   return { ...markRead(caption, now, (beat) => !isBadNews(beat)), readAtMs, overtakenIndex: now.trace.length };
+}
+
+/** An action that has ended without a caption of its own gives back the last one that it overtook. */
+export function catchUp(caption: Caption, now: Now): Caption {
+  const last = beatsOf(now).at(-1);
+  const isOvertaken = last !== undefined && last.index <= caption.overtakenIndex && caption.readIds.has(last.id);
+  const isFree = now.page.position === 'live' && now.ms >= caption.readAtMs;
+  return isOvertaken && isFree ? { ...caption, current: last } : caption;
 }
 
 export function show(caption: Caption, beat: CaptionedBeat, now: Now): Caption {
@@ -164,7 +166,7 @@ export function dueAtMs({ current, shownAtMs, readAtMs }: Caption, captioning: C
     case 'paced':
       return readAtMs;
     case 'hurried':
-      return current !== undefined && isResult(current) ? briefMs : 0;
+      return current !== undefined && isBadNews(current) ? briefMs : 0;
     case 'trailing':
       return current !== undefined && isEngineStep(current) ? readAtMs : briefMs;
     case 'stopped':
@@ -186,7 +188,7 @@ export function chooseLiveCaption(caption: Caption, captioning: Captioning, now:
 
   // An engine's steps take no lab time, so they can be read at any speed.
   const trailing = isEngineStep(latest) ? unread.find(isEngineStep) : latest;
-  const beat = { paced: unread[0], hurried: unreadResult(caption, now), trailing }[captioning];
+  const beat = { paced: unread[0], hurried: unreadBadNews(caption, now), trailing }[captioning];
   return beat === undefined ? caption : show(caption, beat, now);
 }
 

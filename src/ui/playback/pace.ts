@@ -33,7 +33,9 @@ const DEADLINE_PACE = 0.4;
 /** A fault that has stood for this long no longer speeds up the clock. */
 const SETTLED_US = 120_000_000;
 /** The wall-clock time in which a hurrying lab covers a request's timeout, or the longest wait for a repair. */
-const HURRY_MS = 750;
+const HURRY_MS = { request: 100, repair: 750 };
+/** A fault takes no lab time, so the clock stands still while an action waits for one, at most for this long. */
+const MAX_CHANGE_MS = 2000;
 /** Extends a hold, so that the lab cannot run on before the page's next decision reaches it. */
 const HOLD_MARGIN_MS = 300;
 
@@ -113,14 +115,13 @@ export function plainNarration(pace: Pace, now: Now): Narration | undefined {
   return narration.isSettled ? { ...narration, seenAt: pace.faultAt } : undefined;
 }
 
-/** `dueMs` is the wall-clock time by which the waiting action should begin. */
-export function hurriedNarration(pace: Pace, { after, phase }: Wait, dueMs: number, now: Now): Narration {
+export function hurriedNarration(pace: Pace, { after }: Wait, now: Now): Narration {
   const narration = { ...withStops(pace, now), hurries: true };
-  const takesNoLabTime = phase === 'showing' || (after !== 'repair' && after.kind === 'change');
-  if (takesNoLabTime) return { ...narration, holdMs: Math.max(0, dueMs - now.ms) + HOLD_MARGIN_MS, glides: false };
+  if (after === 'repair') return { ...narration, minPace: MAX_REPAIR_US / 1000 / HURRY_MS.repair };
+  if (after.kind === 'change') return { ...narration, holdMs: MAX_CHANGE_MS, glides: false };
 
   const timeoutMs = now.trace.latest().cluster.settings?.requestTimeoutMs ?? 0;
-  return { ...narration, minPace: (after === 'repair' ? MAX_REPAIR_US / 1000 : timeoutMs) / HURRY_MS };
+  return { ...narration, minPace: timeoutMs / HURRY_MS.request };
 }
 
 /** `endsInPause` is set if the clock is to stop once the caption has been read. */

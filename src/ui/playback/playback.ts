@@ -80,7 +80,6 @@ export interface Action extends Turn {
    * that is `answered` until it is over.
    */
   readonly state: 'queued' | 'sent' | 'answered' | 'given-up';
-  readonly pressedAtMs: number;
   /** Whether the clock stops before a repair, so that the user can choose between Now and After the repair. */
   readonly asks?: boolean;
   /** Set once the trace shows the request. */
@@ -93,8 +92,8 @@ export interface Action extends Turn {
 export interface Wait {
   readonly action: Action;
   readonly after: Action | 'repair';
-  /** `hurrying` needs lab time, `showing` presents the outcome of that, and `stuck` needs a paused node. */
-  readonly phase: 'hurrying' | 'showing' | 'stuck';
+  /** `hurrying` needs lab time, and `stuck` needs a paused node. */
+  readonly phase: 'hurrying' | 'stuck';
 }
 
 export interface Queue {

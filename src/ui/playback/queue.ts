@@ -55,7 +55,7 @@ export function noteEvent(queue: Queue, event: LabEvent): Queue {
 }
 
 /** Lists the requests in flight that the queue did not send itself. Those of traffic and of students are left out. */
-export function inheritRequests(queue: Queue, { ms, status, trace, page }: Now): Queue {
+export function inheritRequests(queue: Queue, { status, trace, page }: Now): Queue {
   if (page.hasLiveClass) return queue;
 
   const view = trace.latest();
@@ -68,7 +68,7 @@ export function inheritRequests(queue: Queue, { ms, status, trace, page }: Now):
     if (queue.actions.some((action) => action.request === request)) continue;
 
     const name = client === undefined ? `the ${op}` : op;
-    inherited.push({ id: undefined, kind: 'request', client, name, request, state: 'sent', pressedAtMs: ms });
+    inherited.push({ id: undefined, kind: 'request', client, name, request, state: 'sent' });
   }
   return { ...queue, actions: [...inherited, ...queue.actions] };
 }

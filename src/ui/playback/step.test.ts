@@ -99,16 +99,49 @@ describe('captions', () => {
     expect(errors).toEqual([new Error('no story')]);
   });
 
-  it('the put before a queued kill shows its outcome, and the kill’s caption appears as it acts', async () => {
+  it('a kill waits for the put before it, but not for its captions', async () => {
     const { lab, put, fault, pass, captions, nowMs } = await openSimulatedPage();
     void put('phone', 'pen');
     await pass(500);
     const killedAtMs = fault('kill n4', () => lab.kill('n4')).then(nowMs);
     await pass(2000);
 
-    expect(captions.map(({ kind }) => kind)).toEqual(['request-sent', 'write-succeeded', 'node-crashed']);
-    expect(captions[2]?.atMs).toBe(await killedAtMs);
-    expect(Number(captions[2]?.atMs) - Number(captions[1]?.atMs)).toBeGreaterThan(1000);
+    expect(captions.map(({ kind }) => kind)).toEqual(['request-sent', 'node-crashed']);
+    expect(captions[1]?.atMs).toBe(await killedAtMs);
+    expect(await killedAtMs).toBeLessThan(750);
+  });
+
+  it.each([
+    ['a put with a hint', ['n3']],
+    ['a put that fails', ['n2', 'n3', 'n4', 'n5']],
+  ])('an action that is pressed during %s begins within a quarter of a second', async (_, crashed) => {
+    const { lab, put, fault, pass, nowMs } = await openSimulatedPage();
+    for (const node of crashed) await lab.kill(node);
+    void put('phone', 'pen');
+    await pass(500);
+    const healedAtMs = fault('heal', () => lab.heal()).then(nowMs);
+    await pass(2000);
+    expect(await healedAtMs).toBeLessThan(750);
+  });
+
+  it('a failed put keeps its moment on the screen, although the next action has begun', async () => {
+    const { lab, put, fault, pass, captions } = await openSimulatedPage();
+    for (const node of ['n2', 'n3', 'n4', 'n5']) await lab.kill(node);
+    void put('phone', 'pen');
+    void fault('start n2', () => lab.start('n2'));
+    await pass(3000);
+
+    const failure = captions.findIndex(({ kind }) => kind === 'request-unknown');
+    expect(Number(captions[failure + 1]?.atMs) - Number(captions[failure]?.atMs)).toBeGreaterThanOrEqual(1200);
+  });
+
+  it('an action without a caption leaves the outcome of the put that it overtook', async () => {
+    const { put, fault, pass, captions } = await openSimulatedPage();
+    void put('phone', 'pen');
+    await pass(500);
+    void fault('nothing', async () => undefined);
+    await pass(2000);
+    expect(captions.at(-1)?.kind).toBe('write-succeeded');
   });
 
   it('a lost write is not skipped, however many faults follow it', async () => {

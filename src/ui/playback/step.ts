@@ -26,9 +26,6 @@ import {
 } from './playback';
 import * as queues from './queue';
 
-/** The results of what an action has waited for are shown until this long after its press. */
-const MAX_DELAY_MS = 1800;
-
 const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Follow'];
 
 export function step(state: Playback, input: Input, now: Now): { state: Playback; effects: readonly Effect[] } {
@@ -186,7 +183,7 @@ class Transition {
     const { waitsBetweenActions, isCovered } = now.page;
     const asks = waitsBetweenActions && turn.kind === 'request' && !isCovered;
     const skipsRepair = turn.skipsRepair === true || (waitsBetweenActions && turn.kind === 'change');
-    const action: Action = { ...turn, id, state: 'queued', pressedAtMs: now.ms, asks, skipsRepair };
+    const action: Action = { ...turn, id, state: 'queued', asks, skipsRepair };
     state.clock = clock;
     state.queue = { ...queue, actions: [...queue.actions, action] };
     if (actsAtOnce) this.start(action);
@@ -209,6 +206,7 @@ class Transition {
     const { state, now } = this;
     const isBatch = state.queue.actions.some((action) => action.id === id && action.kind === 'batch');
     state.queue = queues.changeActions(state.queue, (action) => action.id === id, { state: 'answered' });
+    state.caption = captions.catchUp(state.caption, now);
     if (isBatch) state.queue = queues.inheritRequests(state.queue, now); // they are answered, but may not be over
   }
 
@@ -223,10 +221,8 @@ class Transition {
 
   private awaitRepair(): void {
     const { state, now } = this;
-    const { wait } = state.queue;
-    if (wait?.after !== 'repair') return;
+    if (state.queue.wait?.after !== 'repair') return;
 
-    state.queue = queues.changeActions(state.queue, ({ id }) => id === wait.action.id, { pressedAtMs: now.ms });
     state.clock = clocks.onAction(state.clock, now);
     if (state.clock.choice === 'paused') state.clock = { ...state.clock, advancesTo: 'next-action' };
   }
@@ -355,12 +351,6 @@ class Transition {
     for (let action = queues.nextAction(state.queue, now); action; action = queues.nextAction(state.queue, now)) {
       const after = queues.obstacleTo(action, state.queue, now);
       if (after !== undefined) return { action, after, phase: 'hurrying' };
-
-      // No lab time passes while the results are shown, so the captions cannot change what the action does.
-      const wait = this.hurriedWait;
-      const hasTime = this.isPaced && now.ms < action.pressedAtMs + MAX_DELAY_MS;
-      if (wait && wait.action.id === action.id && hasTime && !captions.areResultsShown(state.caption, now))
-        return { ...wait, action, phase: 'showing' };
       this.start(action);
     }
     return undefined;
@@ -426,8 +416,7 @@ class Transition {
 
   private narration(): Narration | undefined {
     const { state, now, hurriedWait: wait } = this;
-    if (wait !== undefined)
-      return paces.hurriedNarration(state.pace, wait, wait.action.pressedAtMs + MAX_DELAY_MS, now);
+    if (wait !== undefined) return paces.hurriedNarration(state.pace, wait, now);
     if (!this.isPaced) return paces.plainNarration(state.pace, now);
 
     const endsInPause = clocks.modeOf(state.clock) !== 'playing' || this.isActionOver;
@@ -445,9 +434,8 @@ class Transition {
     if (sentId !== state.pace.sentId) this.effects.push({ kind: 'Narrate', narration });
     state.pace = { ...state.pace, sentId, isInteractive };
 
-    const actionDueMs = wait === undefined ? 0 : wait.action.pressedAtMs + MAX_DELAY_MS;
-    for (const atMs of [captions.dueAtMs(state.caption, this.captioning), actionDueMs])
-      if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
+    const atMs = captions.dueAtMs(state.caption, this.captioning);
+    if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
   }
 
   /** Comes after `StartAction`, so that a clock which starts for an action does not run before it. */

@@ -1,4 +1,4 @@
-// Says which action is waiting and what for. It offers not to wait.
+// Says which action is waiting and what for. While the clock is stopped, it offers not to wait.
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
@@ -7,7 +7,7 @@ import { ignoreDoubleClick } from '../../../browser/single-click';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
-import { modeOf } from '../../../playback/clock';
+import { isRunning, modeOf } from '../../../playback/clock';
 import type { Playback } from '../../../playback/playback';
 import { actionText, queuedActions, requestBefore } from '../../../playback/queue';
 import { playbackOf, usePlayback } from '../../../playback/store';
@@ -22,9 +22,6 @@ function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;
 
   const { action, after, phase } = queue.wait;
-  // A batch only prepares what the user wants to see, and has ended by the time that its caption is shown.
-  if (after !== 'repair' && after.kind === 'batch' && phase === 'showing') return undefined;
-
   const mode = modeOf(clock);
   const later = queuedActions(queue).filter(({ id }) => id !== action.id);
   const cause = after === 'repair' ? 'the repair' : actionText({ ...after, name: after.shortName ?? after.name });
@@ -42,6 +39,9 @@ function describeWait({ queue, clock, page }: Playback) {
     nowTitle:
       ownRequest === undefined ? 'Does not wait, so that the two race' : `Gives up on ${actionText(ownRequest)}`,
     isRepair: after === 'repair',
+    // A running clock ends such a wait before anyone could read about it.
+    isBrief: isRunning(clock) && phase === 'hurrying' && after !== 'repair' && after.kind !== 'batch',
+    offersNow: !isRunning(clock) || page.waitsBetweenActions,
     isStopped: mode === 'paused' || mode === 'between-actions',
     maySpoilRace: canRace && mode === 'playing' && !isChosen && action.kind !== 'batch',
   };
@@ -63,7 +63,8 @@ export function NextAction() {
   // That toast would cover the buttons.
   useEffect(() => void (wait?.isStopped && toast.dismiss(PAUSED_TOAST)), [wait]);
 
-  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
+  if (wait === undefined || wait.isBrief)
+    return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
 
   const asksAboutRepair = wait.isStopped && wait.isRepair;
   return (
@@ -73,10 +74,12 @@ export function NextAction() {
         {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}
         {wait.later !== '' && ` Then: ${wait.later}.`}
       </p>
-      <span className="pointer-events-auto flex gap-2">
-        <Button size="small" title={wait.nowTitle} onClick={ignoreDoubleClick(() => actNow(lab))}>
-          Now
-        </Button>
+      <span className="pointer-events-auto flex gap-2 empty:hidden">
+        {wait.offersNow && (
+          <Button size="small" title={wait.nowTitle} onClick={ignoreDoubleClick(() => actNow(lab))}>
+            Now
+          </Button>
+        )}
         {asksAboutRepair && (
           <Button
             size="small"
@@ -104,9 +107,7 @@ function useNoteAfter(wait: ReturnType<typeof describeWait>): string | undefined
 
     const isNoted = wait.maySpoilRace && wait.isRequest === wait.isRepair;
     setNote(
-      isNoted
-        ? `“${wait.action}” waited for ${wait.cause}. To race, press Now while it waits. Pause gives you more time.`
-        : undefined,
+      isNoted ? `“${wait.action}” waited for ${wait.cause}. To make them overlap, pause the lab first.` : undefined,
     );
     return undefined;
   }, [wait]);
