@@ -126,7 +126,10 @@ export class Driver {
   }
 
   narrate(narration: Narration | undefined): void {
-    this.narrated.set(narration, this.#ports.clock.nowMs());
+    const nowMs = this.#ports.clock.nowMs();
+    // With the allowance that is left of a hurry, the lab would run on before the action's command arrives.
+    if (narration?.waitingId !== this.narrated.waitingId) this.#pacer = new Pacer(nowMs);
+    this.narrated.set(narration, nowMs);
     this.#wake();
   }
 

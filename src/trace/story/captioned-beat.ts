@@ -7,6 +7,8 @@ export interface CaptionedBeat extends Beat, Partial<Pick<KeyMoment, 'form' | 'p
   readonly story?: string | undefined;
   /** The captions that follow it await an inspection. */
   readonly isLoading?: boolean;
+  /** The run has had a caption of this kind since its last reload. */
+  readonly isRepeat?: boolean | undefined;
 }
 
 export const captionText = ({ story, text }: Pick<CaptionedBeat, 'story' | 'text'>): string =>

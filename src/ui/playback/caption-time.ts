@@ -8,8 +8,11 @@ import { wordCount } from '../../trace/story/statements/wording';
 
 export const MIN_CAPTION_MS = 1200;
 
-export const readingMs = (beat: Pick<CaptionedBeat, 'story' | 'text'>): number =>
-  Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(captionText(beat)));
+/** A repeat and its messages take half the time. */
+export const shareOfTime = ({ isRepeat }: Pick<CaptionedBeat, 'isRepeat'>): number => (isRepeat ? 0.5 : 1);
+
+export const readingMs = (beat: Pick<CaptionedBeat, 'story' | 'text' | 'isRepeat'>): number =>
+  shareOfTime(beat) * Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(captionText(beat)));
 
 /** Returns the flight times of the beat's messages in µs. */
 export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {
@@ -30,7 +33,7 @@ const SPREAD = { pace: 0.2, us: 1_000_000 };
 
 /** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
 export function followMessages(
-  beat: Beat,
+  beat: CaptionedBeat,
   trace: TraceLog,
   messageSeconds: number,
 ): { until: LabTime; pace: number } | undefined {
@@ -42,5 +45,5 @@ export function followMessages(
   if (slowest === 0) return undefined;
   const seconds = beat.onlyIn === 'merkle' ? messageSeconds / 3 : messageSeconds; // a descent has many round trips
   const trips = beat.topic === 'gossip' || beat.kind === 'marked-down' ? 1 : ROUND_TRIP;
-  return { until: labTime(Math.ceil(beat.at + trips * slowest)), pace: slowest / 1e6 / seconds };
+  return { until: labTime(Math.ceil(beat.at + trips * slowest)), pace: slowest / 1e6 / (seconds * shareOfTime(beat)) };
 }

@@ -1,11 +1,13 @@
 // Decides how fast a running clock goes: slowly enough for each caption, and quickly while an action waits.
+
 import { isAutoSpeed, messageSecondsOf } from '../../lab/playback/replay-pace';
 import type { LabEvent } from '../../trace/events/event';
 import { changesFaults } from '../../trace/facts/faults';
-import { hasTraffic, requestsUnderWay } from '../../trace/facts/request-progress';
+import { hasTraffic, isUnderWay, requestsUnderWay } from '../../trace/facts/request-progress';
 import type { Beat } from '../../trace/story/beat';
+import type { CaptionedBeat } from '../../trace/story/captioned-beat';
 import { unreadBeats } from './caption';
-import { followMessages } from './caption-time';
+import { followMessages, shareOfTime } from './caption-time';
 import { type Narration, NOT_FOLLOWING, type Now, type Pace, type Playback, type Wait } from './playback';
 import { MAX_REPAIR_US } from './queue';
 
@@ -34,8 +36,8 @@ const DEADLINE_PACE = 0.4;
 const SETTLED_US = 120_000_000;
 /** The wall-clock time in which a hurrying lab covers a request's timeout, or the longest wait for a repair. */
 const HURRY_MS = { request: 100, repair: 750 };
-/** A fault takes no lab time, so the clock stands still while an action waits for one, at most for this long. */
-const MAX_CHANGE_MS = 2000;
+/** The clock stands still, at most for this long, while an action waits for a call that takes no lab time. */
+const MAX_CALL_MS = 2000;
 /** Extends a hold, so that the lab cannot run on before the page's next decision reaches it. */
 const HOLD_MARGIN_MS = 300;
 
@@ -74,7 +76,7 @@ export function isPaced({ programRequests }: Pace, { status, trace, page, story 
   );
 }
 
-export function followBeat(pace: Pace, beat: Beat, { trace, status }: Now): Pace {
+export function followBeat(pace: Pace, beat: CaptionedBeat, { trace, status }: Now): Pace {
   return { ...pace, follow: followMessages(beat, trace, messageSecondsOf(status.speed)) ?? pace.follow };
 }
 
@@ -87,7 +89,8 @@ export function followLatestStep({ pace, caption }: Playback, now: Now): Pace {
     FOLLOWED_TOPICS.includes(step.topic) &&
     step.kind !== 'hint-retried' &&
     now.story?.views.rulesOf(now.page.stage).narrates?.(step, true) !== false;
-  return { ...(isFollowed ? followBeat(pace, step, now) : pace), followedAt: step.at };
+  const isRepeat = caption.current?.isRepeat; // the step is seen under this caption
+  return { ...(isFollowed ? followBeat(pace, { ...step, isRepeat }, now) : pace), followedAt: step.at };
 }
 
 /** Leaves the clock at the chosen speed. */
@@ -115,12 +118,17 @@ export function plainNarration(pace: Pace, now: Now): Narration | undefined {
   return narration.isSettled ? { ...narration, seenAt: pace.faultAt } : undefined;
 }
 
-export function hurriedNarration(pace: Pace, { after }: Wait, now: Now): Narration {
-  const narration = { ...withStops(pace, now), hurries: true };
+export function hurriedNarration(pace: Pace, { action, after }: Wait, now: Now): Narration {
+  const narration = { ...withStops(pace, now), hurries: true, waitingId: action.id };
   if (after === 'repair') return { ...narration, minPace: MAX_REPAIR_US / 1000 / HURRY_MS.repair };
-  if (after.kind === 'change') return { ...narration, holdMs: MAX_CHANGE_MS, glides: false };
 
-  const timeoutMs = now.trace.latest().cluster.settings?.requestTimeoutMs ?? 0;
+  // The lab may be done with a request before the call that sent it has returned.
+  const view = now.trace.latest();
+  const request = after.request && view.requests.recent.get(after.request);
+  const isOver = request !== undefined && !isUnderWay(view, request, now.status.now);
+  if (after.kind === 'change' || isOver) return { ...narration, holdMs: MAX_CALL_MS, glides: false };
+
+  const timeoutMs = view.cluster.settings?.requestTimeoutMs ?? 0;
   return { ...narration, minPace: timeoutMs / HURRY_MS.request };
 }
 
@@ -129,6 +137,8 @@ export function pacedNarration(playback: Playback, endsInPause: boolean, now: No
   const { caption, pace } = playback;
   const narration = withStops(pace, now);
   const hasUnread = unreadBeats(caption, now).length > 0;
+  const { status, trace } = now;
+  const isFollowing = status.now < pace.follow.until || requestsUnderWay(trace.latest(), status.now).length > 0;
 
   // Without stops, a caption that held the clock would freeze an epidemic just after the moment that it describes.
   const leftMs = caption.current?.kind === 'news-spreading' ? 0 : Math.max(0, caption.readAtMs - now.ms);
@@ -137,6 +147,7 @@ export function pacedNarration(playback: Playback, endsInPause: boolean, now: No
     holdMs: leftMs + (hasUnread || endsInPause ? HOLD_MARGIN_MS : 0),
     glides: !hasUnread,
     follow: pace.follow,
+    speedUp: isFollowing ? 1 / shareOfTime(caption.current ?? {}) : 1,
     minPace: narration.passes === undefined ? 0 : quietPace(playback, now),
   };
 }

@@ -188,6 +188,53 @@ describe('captions', () => {
   });
 });
 
+describe('repeats', () => {
+  /** Returns the wall-clock time from the press until the action's last caption has been read. */
+  async function timeOf({ playback, pass, nowMs }: SimulatedPage, press: () => unknown): Promise<number> {
+    const pressedAtMs = nowMs();
+    press();
+    await pass(20_000);
+    return playback.state.caption.readAtMs - pressedAtMs;
+  }
+
+  it('the fifth healthy put is over in half the time of the first', { tags: 'long' }, async () => {
+    const page = await openSimulatedPage();
+    const times: number[] = [];
+    for (const value of ['pen', 'ink', 'cup', 'map', 'tea'])
+      times.push(await timeOf(page, () => page.put('phone', value)));
+    expect(times[4]).toBeLessThanOrEqual(Number(times[0]) / 2);
+  });
+
+  it('a failure and siblings take their full time, however often they happen', { tags: 'long' }, async () => {
+    const { lab, put, get, pass, playback } = await openSimulatedPage();
+    for (const client of ['phone', 'laptop', 'tablet']) void put(client, client);
+    for (let i = 0; i < 2; i++) void get('phone');
+    await pass(10_000);
+    for (const node of ['n2', 'n3', 'n4', 'n5']) await lab.kill(node);
+    for (let i = 0; i < 2; i++) void put('phone', 'pen');
+    await pass(10_000);
+
+    const marksOf = (kind: string) =>
+      playback.state.story?.beats.filter((beat) => beat.kind === kind).map(({ isRepeat }) => isRepeat === true);
+    expect(marksOf('read-siblings')).toEqual([false, false]);
+    expect(marksOf('request-unknown')).toEqual([false, false]);
+    expect(marksOf('request-sent')).toContain(true);
+  });
+
+  it('only the first hint gets a caption when it leaves', { tags: 'long' }, async () => {
+    const { lab, put, fault, pass, captions } = await openSimulatedPage();
+    for (const value of ['pen', 'ink']) {
+      void fault('kill', () => lab.kill('n3'));
+      void put('phone', value);
+      await pass(25_000);
+      void fault('start', () => lab.start('n3'));
+      await pass(25_000);
+    }
+    const kinds = captions.map(({ kind }) => kind).filter((kind) => /^hint-(sent|delivery)/.test(kind));
+    expect(kinds).toEqual(['hint-sent', 'hint-delivery-stored', 'hint-delivery-stored']);
+  });
+});
+
 describe('rest', () => {
   it('an unattended cluster rests after five minutes, and any input wakes it', { tags: 'long' }, async () => {
     const { lab, send, pass, mode } = await openSimulatedPage();

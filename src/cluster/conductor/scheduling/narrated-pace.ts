@@ -17,8 +17,12 @@ export interface Narration {
   readonly follow: { readonly until: LabTime; readonly pace: number };
   /** After that, the pace is at least this. */
   readonly minPace: number;
+  /** Multiplies the pace of `auto`, for a caption that the user has seen before. */
+  readonly speedUp?: number;
   /** An action is waiting. All this then applies at a fixed speed too, and a stop lasts no longer than it must. */
   readonly hurries?: boolean;
+  /** Identifies the waiting action. */
+  readonly waitingId?: number | undefined;
   /** The faults in force have shown their effects, so they no longer speed up `auto`. */
   readonly isSettled?: boolean;
 }
@@ -39,6 +43,10 @@ export class NarratedPace {
 
   get hurries(): boolean {
     return this.#narration?.hurries === true;
+  }
+
+  get waitingId(): number | undefined {
+    return this.#narration?.waitingId;
   }
 
   adjustScene(scene: Scene): Scene {
@@ -68,14 +76,15 @@ export class NarratedPace {
 
   /** Returns the pace in place of `auto`, and the lab time that playback must not pass at that pace. */
   adjust(
-    auto: number,
+    plain: number,
     now: LabTime,
     nextAt: LabTime,
     nowMs: number,
   ): { readonly pace: number; readonly limit: number } {
     const narration = this.#narration;
-    if (narration === undefined) return { pace: auto, limit: Number.POSITIVE_INFINITY };
-    const { glides, follow, minPace } = narration;
+    if (narration === undefined) return { pace: plain, limit: Number.POSITIVE_INFINITY };
+    const { glides, follow, minPace, speedUp = 1 } = narration;
+    const auto = plain * speedUp;
     const leftMs = this.#holdsUntilMs - nowMs;
     if (leftMs > 0) return { pace: glides ? Math.min(auto, (nextAt - now) / 1000 / leftMs) : 0, limit: nextAt };
     if (now < follow.until) return { pace: Math.min(auto, follow.pace), limit: follow.until };

@@ -1,11 +1,11 @@
 // A key moment tells of a hint once it has arrived. While it travels, the caption would be about something else than the
-// picture, so the step that sends it gets a caption too.
+// picture, so the step that sends it gets a caption too, the first time since the last reload.
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
 
-/** Of hints that leave one after another, the first speaks for all, unless one has to go to another fallback. */
+/** The first hint to be sent to a fallback, and the first to be handed over, speak for all that follow. */
 export function withHintDepartures(
   moments: readonly CaptionedBeat[],
   steps: readonly Beat[],
@@ -13,13 +13,20 @@ export function withHintDepartures(
 ): readonly CaptionedBeat[] {
   const byId = new Map(moments.map((moment) => [moment.id, moment]));
   const captions: CaptionedBeat[] = [];
+  const firstOfKind = new Map<Beat['kind'], Beat>();
 
   for (const step of steps) {
-    const previous = captions.at(-1);
+    if (step.kind === 'reloaded') firstOfKind.clear();
+
+    const first = firstOfKind.get(step.kind);
     const changesFallback = step.statement.kind === 'timed-out' && step.statement.owners.length > 0;
-    const isAnnounced = previous?.kind === step.kind && !byId.has(previous.id) && !changesFallback;
-    const caption = byId.get(step.id) ?? (!isAnnounced && sendsHint(step, trace) ? step : undefined);
-    if (caption !== undefined) captions.push(caption);
+    const isNews = first === undefined || (changesFallback && first.request === step.request);
+    const moment = byId.get(step.id);
+    if (moment !== undefined) captions.push(moment);
+    else if (isNews && sendsHint(step, trace)) {
+      firstOfKind.set(step.kind, step);
+      captions.push(step);
+    }
   }
   return captions;
 }

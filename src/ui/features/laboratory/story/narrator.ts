@@ -15,6 +15,7 @@ import { captionsOf, type Depth, withTrafficTotals } from './captions';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
 import { captionsAsShown, type Recording, viewOfBeat } from './recorded-views';
+import { withRepeats } from './repeats';
 import { StoryReader } from './story-reader';
 
 interface NarratorOptions {
@@ -138,7 +139,7 @@ export class Narrator {
       const all = captionsOf(beats, recent, focus.view, depth, announcesHints ? this.trace : undefined);
       const narrated = depth === 'every-step' ? all : withTrafficTotals(all, story.key).filter(isNarrated);
       const drawn = narrated.filter((beat) => beat.at > skipsUntil || isDrawnIn(view, beat));
-      return withMechanismSteps(drawn, compactions);
+      return withRepeats(withMechanismSteps(drawn, compactions));
     });
   }
 

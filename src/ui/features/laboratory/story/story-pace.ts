@@ -4,7 +4,7 @@ import type { LabTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
 import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { readingMs } from '../../../playback/caption-time';
+import { readingMs, shareOfTime } from '../../../playback/caption-time';
 
 /** In a replay, a caption is read during at most this much lab time, which covers a round trip. */
 const READ_US = 30_000;
@@ -33,9 +33,10 @@ export function storyTempo(
     advance(until, Math.min(MAX_QUIET_S, Math.sqrt((until - (times.at(-1) ?? 0)) / 1e6)));
   const instants = [...reading];
   for (const [i, [at, seconds]] of instants.entries()) {
-    const leadInAt = beats.find((beat) => beat.at === at)?.leadInAt ?? at;
-    skipTo(leadInAt);
-    advance(at, Math.min(LEAD_IN.maxSeconds, (at - (times.at(-1) ?? 0)) * LEAD_IN.secondsPerUs));
+    const first = beats.find((beat) => beat.at === at);
+    skipTo(first?.leadInAt ?? at);
+    const leadInSeconds = Math.min(LEAD_IN.maxSeconds, (at - (times.at(-1) ?? 0)) * LEAD_IN.secondsPerUs);
+    advance(at, leadInSeconds * shareOfTime(first ?? {}));
     advance(Math.min(instants[i + 1]?.[0] ?? to, at + READ_US), seconds);
   }
   skipTo(to);
