@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { messagesModel } from '../views/messages/messages-model';
 import { trafficModel } from '../views/traffic/traffic-model';
-import { openSimulatedPage } from './testing/simulated-page';
+import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
 
-it('shows each caption of a put before the next step happens, and a typed key only after the last', async () => {
+it('shows each caption of a put before the next step happens', async () => {
   const page = await openSimulatedPage();
   const shown = new Set<string>();
   void page.put('phone', 'pen');
@@ -15,15 +15,10 @@ it('shows each caption of a put before the next step happens, and a typed key on
     const said = moment.caption?.kind ?? page.playback.state.focus.keyCaption;
     if (said === undefined) continue;
 
-    page.choose({ formKey: 'seat:12A' });
     shown.add(`${said} ${page.requests()[0]?.outcome} ${moment.selection.key}`);
   }
 
-  expect([...shown]).toEqual([
-    'request-sent running cart:alice',
-    'write-succeeded ok cart:alice',
-    'Now showing seat:12A, which has no value. ok seat:12A',
-  ]);
+  expect([...shown]).toEqual(['request-sent running cart:alice', 'write-succeeded ok cart:alice']);
 });
 
 it('keeps the key when the selection is cleared, and gives the caption back when its own key is chosen again', async () => {
@@ -102,19 +97,55 @@ it('has a caption about a hint for as long as the hint travels', async () => {
   expect([...whileFlying]).toEqual(['ReplicatePut timed-out', 'DeliverHint hint-sent']);
 });
 
-it('shows a key that is typed while a hint travels once the hint has arrived', async () => {
+/** Returns the keys that are on display, one after another. */
+async function keysDuring(page: SimulatedPage, ms: number) {
+  const keys: (string | undefined)[] = [];
+  for (let passed = 0; passed < ms; passed += 100) {
+    await page.pass(100);
+    const { key } = page.moment().selection;
+    if (key !== keys.at(-1)) keys.push(key);
+  }
+  return keys;
+}
+
+it('holds a chosen key through the rest of a put and the repair of another key, until the next request', async () => {
   const page = await openSimulatedPage();
   void page.fault('kill', () => page.lab.kill('n3'));
   void page.put('phone', 'pen');
-  const keys: (string | undefined)[] = [];
-  for (let i = 0; i < 300; i++) {
-    await page.pass(100);
-    const { caption, selection } = page.moment();
-    if (caption?.kind === 'timed-out') page.choose({ formKey: 'seat' });
-    if (selection.key !== keys.at(-1)) keys.push(selection.key);
-  }
-  expect(keys).toEqual(['cart:alice', 'seat']);
+  await page.pass(1000);
+  page.choose({ key: 'seat' });
+  expect(await keysDuring(page, 15_000)).toEqual(['seat']);
+
+  void page.fault('start', () => page.lab.start('n3'));
+  expect(await keysDuring(page, 20_000)).toEqual(['seat']);
+  expect(page.playback.state.story?.outline.map(({ kind }) => kind)).toContain('hint-delivery-stored');
+
+  void page.get('laptop');
+  expect((await keysDuring(page, 5000)).at(-1)).toBe('cart:alice');
 });
+
+it('follows the captions again once the user has moved through the story', async () => {
+  const page = await openSimulatedPage();
+  void page.put('phone', 'pen');
+  await page.pass(10_000);
+  page.choose({ key: 'seat' });
+  expect(await keysDuring(page, 100)).toEqual(['seat']);
+
+  page.change({ position: { at: page.lab.now() } });
+  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
+  page.change({ position: 'live' });
+  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
+});
+
+it.each(['isFormFocused', 'hasUnsentText'])(
+  'stays on the key of a form with %s, whoever sends a request',
+  async (use) => {
+    const page = await openSimulatedPage();
+    page.choose({ formKey: 'seat', [use]: true });
+    void page.lab.client('laptop').put('order', 'pen');
+    expect(await keysDuring(page, 10_000)).toEqual(['seat']);
+  },
+);
 
 it('names the replica whose hint a second fallback gets', async () => {
   const page = await openSimulatedPage();

@@ -7,6 +7,7 @@ import { parseMechanism, parseStage } from '../../base/view-names';
 import { keyStateOf } from '../../trace/facts/replicas';
 import { keyHeadlineText } from '../../trace/headlines/key-headline';
 import { type Beat, keyNamedBy } from '../../trace/story/beat';
+import { isBadNews } from '../../trace/story/step-kinds';
 import { viewAt } from '../state/view-at';
 import { figureOfCaption } from './figure';
 import type { Effect } from './messages';
@@ -31,11 +32,13 @@ export function release(focus: Focus, fields: readonly (keyof Subject)[]): Focus
   return kept.length < Object.keys(focus.named).length ? { ...focus, named: Object.fromEntries(kept) } : focus;
 }
 
-/** Shows a key that the user has selected or typed, until a later caption names another. */
-export function chooseKey(focus: Focus, key: string, { ms, trace }: Now): Focus {
+/** Shows a key that the user has selected or typed, until their next request or move through the story. */
+function chooseKey(focus: Focus, key: string, { trace }: Now): Focus {
   const { range, pair, ...kept } = focus.named;
-  const choice = { key, ms, index: trace.length };
-  return { ...focus, named: { ...kept, key }, choice, recalled: undefined, waitingKey: undefined };
+  // If the key was on display without being named, the caption has no change to report.
+  const isOnDisplay = focus.named.key === undefined && key === focus.subject?.key;
+  const keyAtCaption = isOnDisplay ? key : focus.keyAtCaption;
+  return { ...focus, named: { ...kept, key }, choice: { key, index: trace.length }, keyAtCaption, recalled: undefined };
 }
 
 export function follow(before: Focus, caption: Caption, following: Following, now: Now) {
@@ -66,7 +69,8 @@ export function follow(before: Focus, caption: Caption, following: Following, no
   if (isNew && !keepsChoice) {
     const source = leavesRecording ? { ...following, recordedView: undefined } : following;
     const { stage, keptFigure, named } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
-    focus = { ...focus, named, recalled: undefined, seen: { ...seen, stage, keptFigure } };
+    const choice = seen.isLive || isSharedMoment(following, now) ? focus.choice : undefined;
+    focus = { ...focus, named, choice, recalled: undefined, seen: { ...seen, stage, keptFigure } };
     if (stage !== seen.stage || keptFigure !== seen.keptFigure) effects.push({ kind: 'OpenView', stage, keptFigure });
   } else if (isNew || hasOtherView || seen.request !== last.request) focus = recall(focus, caption, seen, now);
 
@@ -94,7 +98,7 @@ export function withSubject(focus: Focus, { current }: Caption, now: Now): Focus
 }
 
 /** A key that takes the caption's place shows its conflict, or else where it belongs. */
-export function withFigure(focus: Focus, { current }: Caption, now: Now): Focus {
+function withFigure(focus: Focus, { current }: Caption, now: Now): Focus {
   const { seen, keyCaption, named } = focus;
   if (seen?.isFigureHeld) return focus;
   if (keyCaption === undefined) return { ...focus, figure: figureOfCaption(current, now.story?.beats ?? []) };
@@ -114,7 +118,9 @@ function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Fol
   const isChosen = (view: 'gossip' | 'merkle') => choices[view] !== last[view] && choices[view] !== undefined;
 
   let focus = before;
-  if (followsKeys && choices.formKey !== last.formKey) focus = { ...focus, waitingKey: choices.formKey || undefined };
+  const { formKey, isFormFocused } = choices;
+  const turnsToForm = formKey !== last.formKey || (isFormFocused && !last.isFormFocused);
+  if (followsKeys && turnsToForm && formKey && now.page.position === 'live') focus = chooseKey(focus, formKey, now);
   if (choices.node !== last.node || isChosen('gossip')) focus = release(focus, ['node', 'peer']);
   if (isChosen('merkle')) focus = release(focus, ['range', 'pair']);
   if (choices.keyChoices !== last.keyChoices && choices.key !== undefined) return chooseKey(focus, choices.key, now);
@@ -124,12 +130,11 @@ function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Fol
   const { request } = choices;
   const requested = request === undefined || isLoadRequest(request) ? undefined : keyOfRequest(request, now);
   const key = choices.key === last.key ? requested : (choices.key ?? requested);
-  if (key === undefined) return focus;
-
-  // A request selects its key. If that key was on display without being named, the caption has no change to report.
-  const isOnDisplay = focus.named.key === undefined && key === focus.subject?.key;
-  return chooseKey(isOnDisplay ? { ...focus, keyAtCaption: key } : focus, key, now);
+  return key === undefined ? focus : chooseKey(focus, key, now);
 }
+
+const isSharedMoment = ({ shared }: Following, { page: { position } }: Now): boolean =>
+  position !== 'live' && position.at === shared?.at && position.playing !== true;
 
 /** `staysLive` is false after a jump. */
 function pictureOf({ choice }: Focus, shown: Caption, following: Following, staysLive: boolean, now: Now) {
@@ -139,25 +144,46 @@ function pictureOf({ choice }: Focus, shown: Caption, following: Following, stay
   const isLive = position === 'live';
   const caption = isLive ? shown.current : (shown.current ?? beats[0]);
 
-  const isSharedMoment = !isLive && position.at === shared?.at && position.playing !== true;
-  const isRecorded = shared !== undefined && !staysLive && !isSharedMoment;
+  const isRecorded = shared !== undefined && !staysLive && !isSharedMoment(following, now);
   const recorded = caption !== undefined && isRecorded ? following.recordedView?.(caption) : undefined;
   const view = { ...(recorded ?? { stage, node: choices.node }), isRecorded };
 
   // The user's key outranks the captions that they had seen before they chose it.
-  const isPast = !isLive && !isSharedMoment;
+  const isPast = !isLive && !isSharedMoment(following, now);
   const outranksChoice = ({ index }: Beat) =>
     choice === undefined || isRecorded || isPast || (isLive && index > choice.index);
-  const isUnseen = isLive && choice !== undefined && shown.shownAtMs > choice.ms;
 
   const earlier = followsKeys ? beats.filter(outranksChoice) : [];
   const { key, ...rest } = (caption && now.story?.views.subjectOfCaption(caption, earlier, view)) ?? {};
-  const taken = caption !== undefined && (isUnseen || outranksChoice(caption)) ? key : undefined;
+  const held = isLive && followsKeys && !isRecorded ? heldKey(choice, shown, choices, now) : undefined;
+  const taken =
+    caption !== undefined && (outranksChoice(caption) || isOvertakenBadNews(shown, choice)) ? key : undefined;
   return {
     stage: parseStage(view.stage) ?? 'ring',
     keptFigure: recorded === undefined ? choices.keptFigure : parseMechanism(recorded.figure),
-    named: { ...rest, key: taken ?? choice?.key ?? choices.key },
+    named: { ...rest, key: held ?? taken ?? choice?.key ?? choices.key },
   };
+}
+
+/** Such a caption keeps its moment, although the next action has already chosen its own key. */
+const isOvertakenBadNews = ({ current, overtakenIndex }: Caption, choice: Focus['choice']): boolean =>
+  current !== undefined && isBadNews(current) && Math.max(current.index, choice?.index ?? 0) <= overtakenIndex;
+
+/**
+ * Returns the key that stays on display in the live lab, whatever the caption is about: the one that the user chose, or
+ * that of a request which has been sent since. While the form is in use, not even such a request takes the screen.
+ */
+function heldKey(choice: Focus['choice'], shown: Caption, choices: Choices, { page, story }: Now): string | undefined {
+  const { current } = shown;
+  // A view that narrates its own mechanism has to draw the key of each step.
+  if (current === undefined || current.topic === story?.views.rulesOf(page.stage).mechanism) return undefined;
+  if (choices.isFormFocused || choices.hasUnsentText) return choice?.key ?? (choices.formKey || undefined);
+  if (choice === undefined || isOvertakenBadNews(shown, choice)) return undefined;
+
+  const ofRequests = (story?.beats ?? []).filter(({ topic, index }) => topic === 'request' && index <= current.index);
+  const earlier = new Set(ofRequests.filter(({ index }) => index <= choice.index).map(({ request }) => request));
+  const latest = ofRequests.findLast(({ request }) => request && !earlier.has(request) && !isLoadRequest(request));
+  return latest?.key ?? choice.key;
 }
 
 /** A view of one request gets the key and the last caption of the selected request back. */
@@ -171,17 +197,4 @@ function recall(focus: Focus, { current }: Caption, { request }: Choices, now: N
 
   const caption = story?.beats.findLast((beat) => beat.request === request && beat.index <= (current?.index ?? 0));
   return { ...chosen, recalled: { caption } };
-}
-
-/** A typed key appears once no request is being narrated. Returns when that is, or undefined if it is not yet known. */
-export function typedKeyDueMs({ current, readAtMs }: Caption, now: Now): number | undefined {
-  if (now.page.position !== 'live') return undefined;
-
-  const request = current?.request && now.trace.latest().requests.recent.get(current.request);
-  if (!request) return now.ms;
-
-  // A write that has succeeded is narrated until its hint has arrived.
-  const awaitsHint = current?.kind === 'timed-out' && request.replicas.some(({ state }) => state === 'waiting');
-  const isLast = now.story?.beats.at(-1)?.id === current?.id;
-  return request.outcome === 'running' || awaitsHint || !isLast ? undefined : readAtMs;
 }

@@ -167,6 +167,9 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, View
   readonly keyChoices?: number;
   /** The key in the client's form. */
   readonly formKey?: string | undefined;
+  /** Whether one of its fields has the focus, and whether its value has been edited since it was last put. */
+  readonly isFormFocused?: boolean;
+  readonly hasUnsentText?: boolean;
   readonly keptFigure?: Mechanism | undefined;
   /** Whether an open figure is under the pointer or has the focus. */
   readonly isFigureHeld?: boolean;
@@ -219,12 +222,10 @@ export interface Focus {
   readonly seen:
     | (Choices & { readonly stage: Stage; readonly captionId: number | undefined; readonly isLive: boolean })
     | undefined;
-  /** The key that the user last selected or typed, with the wall-clock time and the length of the trace then. */
-  readonly choice: { readonly key: string; readonly ms: number; readonly index: number } | undefined;
+  /** The key that the user last selected or typed, and the length of the trace then. Moving through the story ends it. */
+  readonly choice: { readonly key: string; readonly index: number } | undefined;
   /** The named key when the caption appeared. */
   readonly keyAtCaption: string | undefined;
-  /** A key that was typed, until no request is being narrated. */
-  readonly waitingKey: string | undefined;
 }
 
 /** The story as it has been read so far. */
@@ -298,7 +299,6 @@ export const NO_FOCUS: Focus = {
   seen: undefined,
   choice: undefined,
   keyAtCaption: undefined,
-  waitingKey: undefined,
 };
 
 /** The first step adds the holds that the page calls for. */

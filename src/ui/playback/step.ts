@@ -232,6 +232,7 @@ class Transition {
     const { state, now } = this;
     const [beat, following] = captions.unreadBeats(state.caption, now);
     state.caption = { ...state.caption, isSeeking: false };
+    state.focus = { ...state.focus, choice: undefined };
     if (beat === undefined) return;
 
     this.setLiveCaption(captions.show(state.caption, beat, now));
@@ -314,19 +315,11 @@ class Transition {
     }
 
     state.focus = focuses.withSubject(state.focus, state.caption, now);
-    this.showTypedKey();
-  }
 
-  private showTypedKey(): void {
-    const { state, now } = this;
-    const { waitingKey } = state.focus;
-    const atMs = waitingKey === undefined ? undefined : focuses.typedKeyDueMs(state.caption, now);
-    if (waitingKey === undefined || atMs === undefined) return;
-
-    if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
-    else {
-      const focus = focuses.withSubject(focuses.chooseKey(state.focus, waitingKey, now), state.caption, now);
-      state.focus = focuses.withFigure(focus, state.caption, now);
+    // The clock does not wait for a caption that the user's key has displaced.
+    if (state.focus.keyCaption !== undefined && now.page.position === 'live' && state.caption.readAtMs > now.ms) {
+      state.caption = { ...state.caption, readAtMs: now.ms };
+      this.effects.push({ kind: 'Wake', atMs: now.ms });
     }
   }
 

@@ -97,8 +97,8 @@ export function clearLastResponses(): void {
 
 /** Selects a key and copies it into the active form, unless the form has an unsaved value. */
 export function selectKeyAndFillForm(key: string): void {
-  const { client, keyChoices } = useUiStore.getState();
-  useUiStore.setState({ selectedKey: key, keyChoices: keyChoices + 1 });
+  const { client, select } = useUiStore.getState();
+  select({ selectedKey: key });
   changeForm(client, (form) => (form.typed ? form : { ...form, key }));
 }
 

@@ -205,8 +205,9 @@ export const useUiStore = create<UiState>()((set) => ({
   client: preferences.clients[0] ?? '',
   forms: new Map(),
   select: (selection) =>
-    set(({ stage }) => ({
+    set(({ stage, keyChoices }) => ({
       ...selection,
+      ...(selection.selectedKey !== undefined && { keyChoices: keyChoices + 1 }),
       ...('selectedNode' in selection && { nodeSelectedIn: stage, showsNodeDetails: true }),
     })),
   clearSelection: () => set({ ...NOTHING_SELECTED, explained: undefined, question: undefined }),

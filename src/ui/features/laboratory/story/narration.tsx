@@ -20,6 +20,7 @@ import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
+import { formOf, KEY_INPUT_ID } from '../../../state/clients';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
@@ -83,7 +84,12 @@ function connect(lab: ObservableLab): () => void {
     }
   };
 
+  // React can move the focus while it renders, so playback hears of it afterwards.
+  const onFocus = () => queueMicrotask(tick);
+  document.addEventListener('focusin', onFocus);
+
   const stops = [
+    () => document.removeEventListener('focusin', onFocus),
     () => clearTimeout(start),
     playback.store.subscribe((now) => inspectAhead(lab, recording, now)),
     () => closePreparedInspector(lab),
@@ -107,6 +113,12 @@ function connect(lab: ObservableLab): () => void {
   };
 }
 
+function isFormFocused(): boolean {
+  const field = document.activeElement;
+  const isField = field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement;
+  return isField && field.form?.elements.namedItem(KEY_INPUT_ID) instanceof HTMLInputElement;
+}
+
 const choicesIn = (ui: UiState): Choices => ({
   ...useViewChoices.getState(),
   key: ui.selectedKey,
@@ -114,6 +126,8 @@ const choicesIn = (ui: UiState): Choices => ({
   node: ui.selectedNode,
   request: ui.selectedRequest,
   formKey: shownFormKey(ui, useScreen.getState()),
+  isFormFocused: isFormFocused(),
+  hasUnsentText: formOf(ui, ui.client).typed,
   keptFigure: ui.keptFigure,
   isFigureHeld: ui.heldFigures > 0,
   isSharing: ui.dialog === 'share',
