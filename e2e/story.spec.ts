@@ -34,8 +34,8 @@ async function openPlaying(page: Page): Promise<void> {
 test('a request has its key moments as captions, and its opened line has every step', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', 'pen');
-  await expect(operations(page).last()).toContainText(KEY_MOMENTS[0]);
   await expect(caption(page)).toHaveText(KEY_MOMENTS[1]);
+  await expect(operations(page).last()).not.toContainText(KEY_MOMENTS[0]);
 
   await operations(page).last().getByRole('button').first().click();
   await expect(beats(page)).toHaveText([...PUT]);
@@ -137,7 +137,9 @@ test('an action also resumes a waiting lab if the narration has not loaded yet',
 test('a caption shows markup as text', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, '<i>k</i>', '<b>v</b>');
-  await expect(operations(page).last()).toContainText('puts <i>k</i> = “<b>v</b>”');
+  await operations(page).last().getByRole('button').first().click();
+  await beats(page).first().click();
+  await expect(caption(page)).toContainText('put <i>k</i> = “<b>v</b>”');
 });
 
 test('the story has one line for each request, fault and repair, and the scrubber moves through them', async ({

@@ -72,7 +72,7 @@ function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
 }
 
 /** Says what the client had seen, and so what its `write` replaces. */
-export function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
+function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
   if (step.areKept) return falseSiblingTexts(step, write);
 
   const { replaced, concurrent } = step;

@@ -1,6 +1,6 @@
 // Decides which nodes the Gossip view is about. Where no caption names them, it follows the selection.
 import type { NodeId } from '../../base/ids';
-import { type Focus, type GossipState, resolveFocus } from '../../trace/headlines/gossip-focus';
+import { type Focus, type GossipState, resolveFocus, unreachedBy } from '../../trace/headlines/gossip-focus';
 import { gossipHeadline } from '../../trace/headlines/gossip-headline';
 import type { Beat } from '../../trace/story/beat';
 import type { ClusterView } from '../../trace/views/views';
@@ -9,6 +9,10 @@ import type { Selected } from './subject';
 /** Returns the node whose heartbeat the Gossip view follows, and its observer. Undefined for an empty cluster. */
 export function gossipSubject(state: GossipState, { node, peer }: Selected, caption?: Beat): Focus | undefined {
   if (node !== undefined && state.nodes.includes(node)) return resolveFocus(state, node, peer);
+
+  // During a partition, any node could be the subject, so the headline is about the one whose round is narrated.
+  const ofSender = caption?.subject?.view === 'gossip' ? resolveFocus(state, caption.subject.sender) : undefined;
+  if (ofSender !== undefined && unreachedBy(state, ofSender.subject).length > 0) return ofSender;
 
   const { statement } = caption?.topic === 'failure-detection' ? caption : {};
   const focus =

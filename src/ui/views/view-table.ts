@@ -52,8 +52,11 @@ const OFF_THE_GRAPH: Kinds = [
   'hint-dropped',
 ];
 
-/** An engine shows the writes that it logs, and its own crash and recovery. */
-function drawsInEngine({ topic, nodes, statement }: CaptionedBeat, { node }: Subject): boolean {
+/** An engine shows the writes that it logs, and its own crash and recovery, but no links, timers or hints. */
+function drawsInEngine(caption: CaptionedBeat, { node }: Subject): boolean {
+  const { topic, nodes, statement, parts = [caption] } = caption;
+  if (parts.some((step) => isSetback(step) || step.kind === 'hint-stored')) return false;
+
   const isOwn = node === undefined || nodes.includes(node);
   const isWrite = statement.kind === 'write-succeeded' || statement.kind === 'routine-write';
   return topic === 'storage' || (isOwn && (isWrite || (topic === 'fault' && !statement.kind.startsWith('link-'))));
@@ -121,6 +124,17 @@ export const rulesOf = (stage: string | undefined): ViewRules => VIEW_RULES[pars
 /** A caption that introduces a view is always about that view. */
 export const isDrawnIn = (view: Omit<ViewChange, 'at'>, caption: CaptionedBeat): boolean =>
   caption.kind === 'view-opened' || caption.onlyIn === view.stage || rulesOf(view.stage).draws(caption, view);
+
+const VIEW_OF_TOPIC: Partial<Record<BeatTopic, Stage>> = {
+  traffic: 'traffic',
+  gossip: 'gossip',
+  'failure-detection': 'gossip',
+  'anti-entropy': 'merkle',
+  storage: 'storage',
+};
+
+/** Returns the view that draws the caption best. */
+export const viewDrawing = ({ topic }: Beat): Stage => VIEW_OF_TOPIC[topic] ?? 'ring';
 
 /**
  * Returns what the picture of a caption is about, in place of the selection. The page, links and slides all use this.

@@ -18,10 +18,10 @@ interface BeatsLineProps {
   readonly currentId: number | undefined;
 }
 
-export function BeatsLine({ line: { beats, steps, captions, mark, isLater }, currentId }: BeatsLineProps) {
+export function BeatsLine({ line: { beats, steps, mark, isLater }, currentId }: BeatsLineProps) {
   const [isOpen, setOpen] = useState(false);
   const title = lineTitle(beats);
-  const note = captionBefore(currentId, captions)?.text ?? beats.find(({ id }) => id === currentId)?.detail;
+  const note = beats.find(({ id }) => id === currentId)?.detail;
 
   return (
     <li
@@ -38,10 +38,6 @@ export function BeatsLine({ line: { beats, steps, captions, mark, isLater }, cur
     </li>
   );
 }
-
-/** The player shows the current caption, so its line adds what led to it. */
-export const captionBefore = (currentId: number | undefined, captions: readonly Beat[]): Beat | undefined =>
-  captions[captions.findIndex(({ id }) => id === currentId) - 1];
 
 interface LineHeadingProps {
   readonly mark: string;

@@ -1,13 +1,20 @@
 // The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
 
+import { STAGE_NAMES, type Stage } from '../../../../base/view-names';
 import { historyProgress } from '../../../../lab/browser-session/restore-history';
-import { captionText } from '../../../../trace/story/captioned-beat';
+import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
 import { describeEvent } from '../../../../trace/text/describe-event';
+import { Button } from '../../../components/button';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab } from '../../../context/lab-context';
+import { currentNodes } from '../../../context/nodes';
 import { useNarration } from '../../../context/use-narration';
+import { storageNode } from '../../../selectors/subject';
+import { useScreen } from '../../../session/use-screen';
 import { useIsRestoring, usePercent } from '../../../state/restoring';
 import { useUiStore } from '../../../state/ui-store';
+import { useSubject } from '../../../views/common/use-subject';
+import { isDrawnIn, rulesOf, viewDrawing } from '../../../views/view-table';
 
 const LINE_HEIGHT = 1.2;
 /** The mean width of a character, with an allowance for the ragged ends of lines. */
@@ -32,24 +39,53 @@ export function Caption() {
   const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
   const text = event === undefined ? sentence?.text : describeEvent(event);
 
+  const otherView = useOtherView(event === undefined ? beat : undefined);
+  const leads = event === undefined && otherView === undefined;
+
   const percent = usePercent(historyProgress(useLab()));
   if (percent !== undefined)
     return <ReplayStatus label="Restoring the history from before the reload" percent={percent} />;
 
   return (
-    <div className="flex h-full items-center overflow-hidden [container-type:size]">
+    <div className="flex h-full items-center gap-2 overflow-hidden [container-type:size]">
       <p
         data-caption={event === undefined ? (sentence?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
         style={{
           lineHeight: LINE_HEIGHT,
-          fontSize: event === undefined && sentence ? fontSizeOf(captionText(sentence)) : undefined,
+          fontSize: leads && sentence ? fontSizeOf(captionText(sentence)) : undefined,
         }}
-        className={`line-clamp-3 text-balance wrap-anywhere ${event === undefined ? 'font-semibold' : ''}`}
+        className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${otherView ? 'text-xs text-ink-2' : ''}`}
       >
         {event === undefined && beat?.story !== undefined && <span className="text-ink-2">{beat.story}: </span>}
         {text}
       </p>
+      {otherView && <ViewLink stage={otherView} />}
     </div>
+  );
+}
+
+/** Returns the view that draws the beat, if the open one cannot. The open view's headline then leads. */
+function useOtherView(beat: CaptionedBeat | undefined): Stage | undefined {
+  const stage = useUiStore((ui) => ui.stage);
+  const lab = useLab();
+  const shownNode = useSubject().node;
+  const key = useUiStore((ui) => ui.selectedKey);
+  if (beat === undefined) return undefined;
+
+  const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });
+  const node =
+    rulesOf(stage).pictureOf === 'node' ? storageNode(cluster(), { node: shownNode, key }, false) : undefined;
+  return isDrawnIn({ stage, node }, beat) ? undefined : viewDrawing(beat);
+}
+
+function ViewLink({ stage }: { readonly stage: Stage }) {
+  const hasView = useScreen(({ stages }) => stages.includes(stage));
+  if (!hasView) return null;
+
+  return (
+    <Button look="link" className="shrink-0 text-xs" onClick={() => useUiStore.getState().choose({ stage })}>
+      Show in {STAGE_NAMES[stage]}
+    </Button>
   );
 }

@@ -7,9 +7,7 @@ import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
 import type { Beat } from '../../../../trace/story/beat';
 import { byName, fateText } from '../../../../trace/story/fate-text';
-import { replacementTexts } from '../../../../trace/story/moment-text';
 import { clientText } from '../../../../trace/story/statements/wording';
-import { involvesSiblings } from '../../../../trace/story/step-kinds';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortKey } from '../../../../trace/text/short-value';
 import { versionLabel } from '../../../../trace/text/version-label';
@@ -29,7 +27,7 @@ import { useUiStore } from '../../../state/ui-store';
 import { WhyButton } from '../../../views/why/why-button';
 import { MessagesButton } from '../request-details/messages-button';
 import { ReplicaTable } from '../request-details/replica-table';
-import { captionBefore, LINE_CLASS, LineHeading, NOTE_CLASS, StepList } from './beats-line';
+import { LINE_CLASS, LineHeading, NOTE_CLASS, StepList } from './beats-line';
 import { lineMark, versionsOfRequest } from './line-mark';
 import type { ShownLine } from './story-model';
 
@@ -100,11 +98,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
       </LineHeading>
       {isExplained && (
         <div className={`${NOTE_CLASS} space-y-1 empty:hidden`}>
-          <Explanation
-            request={request}
-            anomaly={anomaly}
-            summary={isSelected ? undefined : summaryOf(request, line, currentId)}
-          />
+          <Explanation request={request} anomaly={anomaly} />
           {meanwhile !== '' && <p data-meanwhile="">{meanwhile}</p>}
           {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
           <ResolveButton request={request} />
@@ -114,22 +108,6 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
       {isSelected && !isLater && <RequestDetails request={request} anomaly={anomaly} />}
     </li>
   );
-}
-
-/** Says why a write made or merged siblings, or else what led to the current caption. */
-function summaryOf(
-  { request, op }: RequestView,
-  { beats, captions }: RequestLineProps['line'],
-  currentId: number | undefined,
-) {
-  const before = captionBefore(currentId, captions);
-  if (before === undefined) return undefined;
-
-  const write = beats.map(({ statement }) => statement).find(involvesSiblings);
-  if (write?.kind === 'write-replaces') return replacementTexts(write, `its ${op}`)[0];
-
-  // The line also holds the open view's later captions, such as those of gossip, which do not explain the request.
-  return before.request === request ? before.text : undefined;
 }
 
 /** The lines are in the order of their beginnings, which would hide that something happened in the middle of one. */
@@ -149,7 +127,7 @@ export function SelectedRequest() {
   if (!request || !mark) return null;
   return (
     <ol aria-label="Selected request" className="p-1.5">
-      <RequestLine request={request} line={{ mark, beats: [], steps: [], captions: [], isLater: false }} namesKey />
+      <RequestLine request={request} line={{ mark, beats: [], steps: [], isLater: false }} namesKey />
     </ol>
   );
 }
@@ -222,18 +200,15 @@ function outcomeOf(request: RequestView, anomaly: Anomaly | undefined) {
   return { word, rest, isProblem, hints: hasHints ? ` · ${countOf(hints, 'hint')}` : '' };
 }
 
-/** One sentence, which is about the request's problem if it has one, and Why?. */
-function Explanation({ request, anomaly, summary }: NotesProps & { readonly summary: string | undefined }) {
-  const problem = request.outcome === 'ok' ? anomaly && `${anomaly.explanation}.` : request.reason;
-  const isOver = request.outcome !== 'running';
-  if (!isOver && summary === undefined) return null;
+/** The request's problem, if it has one, and Why?. */
+function Explanation({ request, anomaly }: NotesProps) {
+  if (request.outcome === 'running') return null;
 
+  const problem = request.outcome === 'ok' ? anomaly && `${anomaly.explanation}.` : request.reason;
   return (
     <p>
-      <span>{problem === undefined ? summary : <GlossaryText skipTabStops text={problem} />} </span>
-      {isOver && (
-        <WhyButton request={request.request} className="min-h-0! pointer-coarse:min-h-11! pointer-coarse:min-w-11" />
-      )}
+      <span>{problem !== undefined && <GlossaryText skipTabStops text={problem} />} </span>
+      <WhyButton request={request.request} className="min-h-0! pointer-coarse:min-h-11! pointer-coarse:min-w-11" />
     </p>
   );
 }

@@ -1,4 +1,4 @@
-// The story as a list with a line for each request, fault or repair. The current line has an explanation.
+// The story as a list with a line for each request, fault or repair. A click on a line shows its steps.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../../trace/story/beat';

@@ -16,9 +16,8 @@ export interface ShownLine extends StoryLine {
   /** The line lies after the playhead. */
   readonly isLater: boolean;
   readonly mark: string;
-  /** The line's steps and its captions in the open view. */
+  /** The line's steps in the open view. */
   readonly steps: readonly Beat[];
-  readonly captions: readonly Beat[];
 }
 
 export interface StoryModel {
@@ -51,13 +50,10 @@ export function storyModel(
   const narrated = (all: readonly Beat[]) => (isLive ? stepsUpTo(caption, beats, all) : all);
   const all = storyLines(withBriefDetection(narrated(outline)), requests);
   const lineOf = lineFinder(all);
-  const byLine = (some: readonly Beat[]) =>
-    groupBy(
-      narrated(some).filter(({ kind }) => !ASIDES.includes(kind)),
-      lineOf,
-    );
-  const stepsByLine = byLine(steps);
-  const captionsByLine = byLine(beats);
+  const stepsByLine = groupBy(
+    narrated(steps).filter(({ kind }) => !ASIDES.includes(kind)),
+    lineOf,
+  );
 
   const currentIndex = caption === undefined ? -1 : lineOf(caption);
   const latestIndex = all.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
@@ -68,7 +64,6 @@ export function storyModel(
       ...line,
       mark: lineMark(line, (listsLater ? trace.latest() : view).versions),
       steps: stepsByLine.get(position) ?? [],
-      captions: captionsByLine.get(position) ?? [],
     };
     if (line.request === undefined) return { ...inView, isLater: position > last };
 

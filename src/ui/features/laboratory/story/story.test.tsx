@@ -63,7 +63,7 @@ describe('Story', () => {
       'phone put D3 — ok · 1 hint',
     ]);
     expect(caption()).toBe('Both sides have now accepted a write to seat:14C, so D2 and D3 conflict.');
-    expect(story().element()).toHaveTextContent('phone has not seen D2, so its put does not replace it. Why?');
+    expect(all('[aria-label=Story] [data-current] p').map(({ textContent }) => textContent?.trim())).toEqual(['Why?']);
     expect(story().getByRole('button').elements()).toHaveLength(7);
 
     const colours = ['version-0', 'version-0', 'bad', 'version-1', 'bad', 'version-2'].map((name) => `var(--${name})`);
@@ -139,22 +139,19 @@ describe('Story', () => {
     expect(centreOf(handle)).toBeCloseTo(centreOf(marks('[data-timeline]')[2]), 0);
   });
 
-  it('explains a request by its own captions, and not by the gossip that follows it', async () => {
+  it('lets the caption lead only in a view that draws it, and links to that view', async () => {
     const lab = await createLab();
-    await lab.runFor(1000);
     await lab.kill('n3');
     await lab.client('phone').put('cart:alice', 'pen');
-    await lab.runFor(8000);
-    await mountLaboratory({ lab, ui: { selectedKey: 'cart:alice', viewPosition: { at: labTime(0) } } });
-    const note = () => all('[aria-label=Story] [data-request][data-current] p')[0]?.textContent;
+    await lab.runFor(1000);
+    await mountLaboratory({ lab, ui: { selectedKey: 'cart:alice', stage: 'storage' } });
+    const weight = () => all('[data-caption]').map((text) => getComputedStyle(text).fontWeight);
 
-    await playUntil(/^phone puts/);
-    await nextCaption();
-    await expect.poll(note).toMatch(/^phone puts/);
-
-    useUiStore.setState({ stage: 'gossip' });
-    await playUntil(/confirmation 1 of 2/);
-    expect(note()?.trim()).toBe('Why?');
+    await expect.poll(caption).toMatch(/as a hint/);
+    expect(weight()).toEqual(['400']);
+    await page.getByRole('button', { name: 'Show in Overview' }).click();
+    await expect.poll(weight).toEqual(['600']);
+    expect(useUiStore.getState().stage).toBe('ring');
   });
 
   it('marks the last line as current when earlier lines are folded away', async () => {
