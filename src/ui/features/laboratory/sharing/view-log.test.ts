@@ -1,5 +1,6 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { nodeId } from '../../../../base/ids';
+import type { Stage } from '../../../../base/view-names';
 import { create } from '../../../../lab/node-lab';
 import { changeRun, type OpenRun, setMainLab, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
@@ -31,5 +32,28 @@ it('records the pair of replicas that the user chooses in the Merkle view', asyn
   useUiStore.getState().choose({ stage: 'merkle' });
   useViewChoices.setState({ merkle: { pair: [nodeId('n2'), nodeId('n4')] } });
   await expect.poll(() => viewsOf(lab).at(-1)).toMatchObject({ stage: 'merkle', pair: ['n2', 'n4'] });
+  await lab.close();
+});
+
+it('records a view that was studied or used, but no glance', async () => {
+  const lab = await create();
+  setMainLab(lab);
+  onTestFinished(resetStores);
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  recordViews();
+  const look = async (stage: Stage, seconds: number) => {
+    useUiStore.getState().choose({ stage });
+    await Promise.resolve();
+    vi.advanceTimersByTime(1000 * seconds);
+  };
+
+  await look('traffic', 4);
+  await look('versions', 15);
+  await look('gossip', 6);
+  await look('storage', 1);
+  await lab.put('cart', 'pen');
+  await look('ring', 0);
+  expect(viewsOf(lab).map(({ stage }) => stage)).toEqual(['ring', 'versions', 'storage', 'ring']);
   await lab.close();
 });

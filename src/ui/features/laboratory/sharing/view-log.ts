@@ -12,8 +12,10 @@ import { useViewChoices } from '../../../state/view-choices';
 import { type OpenView, openView } from '../story/open-view';
 
 const STORAGE_KEY = 'ringside.views';
-/** A view that is left sooner, without a command, was only on the way to another. */
-const MIN_SHOWN_MS = 1000;
+/** A view that is left sooner, without a command, was only glanced at. */
+const MAX_GLANCE_MS = 10_000;
+/** A view in which the user or a program has stepped a paused lab this far was watched, however briefly. */
+const MIN_STEPPED_US = 1_000_000;
 
 interface ViewLog {
   readonly views: readonly ViewChange[];
@@ -89,10 +91,10 @@ function withView(log: ViewLog, view: OpenView, lab: ObservableLab): ViewLog {
   // A reload can resume the cluster slightly before the last change.
   const at = labTime(Math.max(lab.now(), last.at));
   const opened = { atMs: performance.now(), commands: lab.commandLog().length };
-  const wasPassed =
-    log.opened?.commands === opened.commands &&
-    Math.max(opened.atMs - log.opened.atMs, (at - last.at) / 1000) < MIN_SHOWN_MS;
-  const kept = wasPassed ? log.views.slice(0, -1) : log.views;
+  const wasStepped = lab.status().transport !== 'playing' && at - last.at >= MIN_STEPPED_US;
+  const wasGlance =
+    log.opened?.commands === opened.commands && opened.atMs - log.opened.atMs < MAX_GLANCE_MS && !wasStepped;
+  const kept = wasGlance ? log.views.slice(0, -1) : log.views;
   if (isSameView(view, kept.at(-1))) return { views: kept };
 
   const after = eventsBefore(lab.trace, at, lab.trace.length) || undefined;
