@@ -122,6 +122,7 @@ for (const speed of ['quickly', 'slowly'] as const)
       await expect(operations(page).last()).toContainText(/^phone put.*ok/);
       const last = await inPage(page, (lab) => [...lab.view('requests').recent.values()].at(-1)?.siblings);
       expect(last).toHaveLength(1);
+      await expect(operations(page).filter({ hasText: /^phone get/ })).toHaveCount(1); // Resolve… sent no get
       for (const item of ['pen', 'ink', 'cup', 'map']) expect(JSON.stringify(last)).toContain(item);
     });
 

@@ -11,6 +11,8 @@ interface LastResponse {
   readonly request: RequestId;
   /** The only value returned, or the merge of the siblings; undefined if there is neither. */
   readonly single: PlainValue | undefined;
+  /** The whole response. It does not survive a reload. */
+  readonly result?: OperationResult;
 }
 
 export interface ClientForm {
@@ -85,13 +87,10 @@ function formHoldsValue(form: ClientForm, value: PlainValue): boolean {
 }
 
 /** Keeps a response's value for `adoptLastValue`. `merged` is the merge of any siblings. The value field never changes. */
-export function withResponse(
-  form: ClientForm,
-  { request, siblings }: OperationResult,
-  merged?: PlainValue,
-): ClientForm {
+export function withResponse(form: ClientForm, result: OperationResult, merged?: PlainValue): ClientForm {
+  const { request, siblings } = result;
   if (siblings === undefined) return form;
-  return { ...form, given: { request, single: siblings.length > 1 ? merged : siblings[0] } };
+  return { ...form, given: { request, result, single: siblings.length > 1 ? merged : siblings[0] } };
 }
 
 export function withValue(form: ClientForm, value: PlainValue | undefined): ClientForm {

@@ -1,9 +1,11 @@
-// Dialog that reads all reachable replicas of a key, then replaces its siblings with a chosen or merged value.
+// Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
+// reads every reachable replica.
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
-import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
-import { versionId } from '../../../trace/events/causality';
+import type { ObservableLab, OperationResult, PlainValue } from '../../../lab/api/lab-api';
+import { covers, versionId } from '../../../trace/events/causality';
 import { returnedVersions } from '../../../trace/events/response-values';
+import { keyStateOf } from '../../../trace/facts/replicas';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
@@ -17,6 +19,7 @@ import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vector
 import { VERSION_LOOK, versionVariables } from '../../format/version-colours';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useShows } from '../../session/use-screen';
+import { formOf } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { debuggedResult, forgetDebuggedResult } from './cluster-conflict';
 import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
@@ -215,11 +218,23 @@ function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
   );
 }
 
-/** Reads a key from all reachable replicas, on mount and on retry. A pending or rejected read has no `response`. */
+/** Returns the client's last response if that was a get of the key's siblings, and it has missed no version. */
+function siblingsJustRead(lab: ObservableLab, client: string, key: string): OperationResult | undefined {
+  const { result } = formOf(useUiStore.getState(), client).given ?? {};
+  const view = lab.trace.latest();
+  const read = result && view.requests.recent.get(result.request);
+  if (read?.op !== 'get' || read.key !== key || returnedVersions(read).length < 2) return undefined;
+
+  return keyStateOf(view, key).siblings.every(({ dot }) => covers(read.context, dot)) ? result : undefined;
+}
+
+/** Reads a key from all reachable replicas, on mount if necessary and on retry. A pending or rejected read has no `response`. */
 function useReadAllReplicas(client: string, key: string) {
   const { get } = useActions();
-  const [response, setResponse] = useState<OperationResult>();
-  const [isPending, setPending] = useState(true);
+  const lab = useLab();
+  const [justRead] = useState(() => siblingsJustRead(lab, client, key));
+  const [response, setResponse] = useState(justRead);
+  const [isPending, setPending] = useState(justRead === undefined);
   const readAll = useCallback(() => {
     setPending(true);
     setResponse(undefined);
@@ -228,7 +243,7 @@ function useReadAllReplicas(client: string, key: string) {
       setPending(false);
     });
   }, [get, client, key]);
-  useEffect(readAll, [readAll]);
+  useEffect(() => (justRead === undefined ? readAll() : undefined), [readAll, justRead]);
   return { response, isPending, readAll };
 }
 

@@ -47,7 +47,9 @@ export function siblingOrigins(read: RequestView, view: ClusterView) {
  * Returns undefined if every replica responded and nothing was written since.
  */
 export function describeUnseenVersions(read: RequestView, view: ClusterView): string | undefined {
-  const unreachable = read.replicas.filter(({ state }) => state !== 'acknowledged').map(({ node }) => node);
+  const unreachable = read.replicas
+    .filter(({ state }) => state !== 'acknowledged' && state !== 'waiting')
+    .map(({ node }) => node);
   const { key, siblings } = keyStateOf(view, read.key);
   const unseen = siblings.filter(({ dot }) => !covers(read.context, dot)).map(({ id }) => id);
   const names = unreachable.join(', ');
