@@ -43,7 +43,7 @@ async function stepThrough(page: Page): Promise<readonly string[]> {
 }
 
 /** Shorter than any caption. Skipping the wall clock ahead saves minutes of playing. */
-const PLAY_STEP_MS = 600;
+const PLAY_STEP_MS = 500;
 
 /** Like `stepThrough`, but only presses Play. */
 async function playThrough(page: Page): Promise<readonly string[]> {
@@ -132,6 +132,7 @@ test.describe(() => {
       }
 
       await button(page, 'Take over').click();
+      await expect(button(page, 'Back to the run')).toBeVisible(); // it was paused, so this is a branch from that moment
       await expect(button(client(page), 'Put')).toBeEnabled();
     });
 });

@@ -9,11 +9,14 @@ import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';
 import { narrated } from '../playback/narrated';
 import type { Subject } from '../playback/playback';
-import { useReplay } from '../playback/rerun-playback';
+import { isPausedRecording, useReplay } from '../playback/rerun-playback';
 import { playbackOf } from '../playback/store';
+import { selectKeyAndFillForm } from '../state/clients';
+import { labOf, useRuns } from '../state/runs';
 import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useUiStore } from '../state/ui-store';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
+import { openBranch } from './branch-actions';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';
@@ -103,10 +106,14 @@ export function playbackActions(lab: ObservableLab) {
     /** Lets the user's new choice take the place of the caption's, until the next caption. */
     releaseSubject: (...fields: readonly (keyof Subject)[]) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
     backToNow: () => goTo('live'),
-    /** Leaves a recording for the cluster at its end, and lets that run. */
-    takeOver: () => {
-      goTo('live');
-      playback.dispatch({ kind: 'Play' });
+    /** Leaves a recording for its cluster, and lets that run: from the moment at which it is paused, or else from its end. */
+    takeOver: async () => {
+      const key = narrated(playback.state).subject?.key;
+      if (!isPausedRecording(useReplay.getState(), currentViewPosition())) goTo('live');
+      else if (!(await openBranch(lab, {}))) return;
+      else if (key !== undefined) selectKeyAndFillForm(key);
+
+      playbackOf(labOf(useRuns.getState().shown) ?? lab).dispatch({ kind: 'Play' });
     },
     /** Pauses the lab and seeks to the start of the retained trace. */
     toStart: () => seekToStart(),

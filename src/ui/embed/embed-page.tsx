@@ -21,6 +21,7 @@ import { HistoryBanner } from '../features/laboratory/playback/history-banner';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { SideColumn } from '../features/laboratory/side-column/side-column';
 import { StoryAnnouncer } from '../features/laboratory/story/story-announcer';
+import { useTakeOverTitle } from '../playback/rerun-playback';
 import { useHeldClock } from '../playback/store';
 import { useScreen, useShows } from '../session/use-screen';
 import { shownRun, useRuns } from '../state/runs';
@@ -111,23 +112,16 @@ function onResize(listener: () => void): () => void {
 
 function RecordingControls({ hasPanel }: { readonly hasPanel: boolean }) {
   const { playFromStart, takeOver } = useActions();
+  const takeOverTitle = useTakeOverTitle();
   const live = useViewSelector((shown) => shown.live);
   const hasForm = useShows('client-form');
-  const openForm = () => {
-    showPanel('client');
-    void takeOver();
-  };
+  const openForm = () => void takeOver().then(() => showPanel('client'));
 
   return (
     <>
       <IconButton icon={RotateCcw} label="Play from the beginning" small onClick={() => void playFromStart()} />
       {!(live && hasPanel && hasForm) && (
-        <Button
-          size="small"
-          look={live ? 'primary' : 'plain'}
-          title="Go to the end of the run, and continue it"
-          onClick={openForm}
-        >
+        <Button size="small" look={live ? 'primary' : 'plain'} title={takeOverTitle} onClick={openForm}>
           Take over
         </Button>
       )}

@@ -8,7 +8,7 @@ import { SETTLED_AFTER_US } from '../../lab/browser-session/replay-progress';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { currentHash } from '../browser/address';
 import { replayProgressOf, useRuns } from '../state/runs';
-import { useUiStore } from '../state/ui-store';
+import { useUiStore, type ViewPosition } from '../state/ui-store';
 import { playbackOf } from './store';
 
 /** A recording shows its `title` until the playhead first moves, and its `summary` while the playhead is at its end. */
@@ -18,6 +18,16 @@ type Replay = 'rerun' | 'title' | 'recording' | 'summary';
 export const useReplay = create<Replay | undefined>()(() => undefined);
 
 export const isRecording = (replay: Replay | undefined): boolean => replay !== undefined && replay !== 'rerun';
+
+export const isPausedRecording = (replay: Replay | undefined, position: ViewPosition): boolean =>
+  replay === 'recording' && position !== 'live' && position.playing !== true;
+
+/** Returns the tooltip of Take over. */
+export function useTakeOverTitle(): string {
+  const replay = useReplay();
+  const isPaused = useUiStore(({ viewPosition }) => isPausedRecording(replay, viewPosition));
+  return isPaused ? 'Continue the run from this moment, in a branch' : 'Go to the end of the run, and continue it';
+}
 
 const useIsFirstAddress = create<boolean>()(() => true);
 

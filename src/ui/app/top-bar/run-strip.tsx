@@ -9,7 +9,7 @@ import { useActions } from '../../context/lab-context';
 import { closeSafely } from '../../features/laboratory/saved-runs/close-and-reopen';
 import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-editor/recording-strip';
 import { clockText } from '../../format/numbers';
-import { useReplay } from '../../playback/rerun-playback';
+import { useReplay, useTakeOverTitle } from '../../playback/rerun-playback';
 import { type ActiveLesson, isLessonFinished } from '../../session/active-lesson';
 import { leaveLesson, returnToLesson } from '../../session/commands';
 import { lessonOf } from '../../session/session';
@@ -106,6 +106,7 @@ function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
 
 function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { playFromStart, backToNow, takeOver } = useActions();
+  const takeOverTitle = useTakeOverTitle();
   const replay = useReplay();
   const { id, name, fork, isSame, skippedCommands } = run;
   const whyUnsaved = useRuns((state) => unsavedReason(run, state));
@@ -141,11 +142,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         </Button>
       )}
       {(replay === 'recording' || replay === 'summary') && (
-        <Button
-          title="Go to the end of the run, and continue it"
-          className={SECOND_LINE}
-          onClick={() => void takeOver()}
-        >
+        <Button title={takeOverTitle} className={SECOND_LINE} onClick={() => void takeOver()}>
           Take over
         </Button>
       )}
