@@ -159,3 +159,20 @@ test('a tab whose Web Lock is revoked reacquires it and keeps its data', { tag: 
   await expect(first.getByRole('alert')).toBeHidden();
   expect(await inPage(first, async (lab) => (await lab.get('k')).siblings)).toEqual(['still here']);
 });
+
+test('after a reload, a watching tab names the versions as the owner does', { tag: '@nightly' }, async ({
+  page: first,
+  context,
+}) => {
+  const replicas = (page: typeof first) => page.locator('[data-replica]');
+  await openPage(first);
+  for (const value of ['pen', 'ink']) await putByHand(first, 'cart:alice', value);
+  await expect(replicas(first)).toHaveText(Array(3).fill(/^D2 ink/));
+  await first.reload();
+  await expect(operations(first)).toHaveCount(2);
+
+  const second = await context.newPage();
+  await second.goto('/');
+  await second.getByRole('button', { name: 'Watch' }).click();
+  await expect(replicas(second)).toHaveText(Array(3).fill(/^D2 ink/));
+});

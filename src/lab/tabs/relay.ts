@@ -65,7 +65,9 @@ export function relayLab(name: string, lab: ObservableLab): (isRewound?: boolean
 
     watched = true;
     const { config: settings, seed, executor, trace } = lab;
-    const events = trace.events();
+    // A version's name depends on the writes before the last reload, so the earlier sessions go too, if they are whole.
+    const isWhole = trace.completeFrom <= trace.sessionStart && trace.eventAt(trace.firstIndex)?.kind === 'LabOpened';
+    const events = trace.events(isWhole ? { from: 0 } : {});
     post({
       kind: 'snapshot',
       version: VERSION,
