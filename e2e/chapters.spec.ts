@@ -204,7 +204,7 @@ test('on a phone, both customers’ cards show their ticket, each with an arrow 
   await button(page, 'Show me').click();
   await expect(card(page)).toContainText('the ticket is sold twice', { timeout: 30_000 });
   await expect(page.locator('[data-ring-client]')).toHaveText([/^Alice.*ok/, /^Bob.*ok/]);
-  await expect(page.locator('[data-request-arrow]')).toHaveCount(2);
+  await expect(page.locator('[data-cable]')).toHaveCount(2);
 });
 
 test('on a phone, a client stands above the nodes, and the deepest Merkle tree fits', { tag: '@nightly' }, async ({

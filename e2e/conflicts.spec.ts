@@ -15,8 +15,10 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
   await press('Escape', 'p');
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('button', { name: 'n1' })).toBeFocused();
-  await press('Space', 'ArrowRight');
+  await press('ArrowRight');
   await expect(dialog.getByRole('button', { name: 'n2' })).toBeFocused(); // Radix moves the focus in a later task
+  await press('Space');
+  await expect(dialog).toContainText('n1 apart from n2, n3, n4 and n5');
   await press('Space');
   await expect(dialog).toContainText('n1 and n2 apart from n3, n4 and n5');
   await dialog.getByRole('button', { name: 'Create partition' }).press('Enter');

@@ -193,7 +193,7 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await page.setViewportSize({ width: 390, height: 700 });
   await openQuiet(page);
   await button(client(page), 'Put').click();
-  await button(client(page), 'Client: phone via auto').click();
+  await button(client(page), 'Client: phone via n1').click();
   await page.getByRole('menuitemcheckbox', { name: 'laptop' }).click();
   await button(client(page), 'Put').click();
   await expect(page.locator('[data-ring-client]')).toContainText([/^laptop put D2.*also\s+got D1/, /^phone put D1/]);

@@ -219,9 +219,9 @@ test('invalid API arguments are rejected with a code and a message, and change n
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('a request through a dead node says that the node is down', async ({ page }) => {
+test('a request through a dead node without a neighbour says that the node is down', async ({ page }) => {
   await openQuiet(page);
-  await inPage(page, (lab) => lab.kill('n2'));
+  await inPage(page, (lab) => Promise.all([lab.partition([['n2']]), lab.kill('n2')]));
   await client(page).getByRole('button', { name: /^via / }).click();
   await page.getByRole('menuitemcheckbox', { name: 'n2' }).click();
   await putByHand(page, 'k', 'v');

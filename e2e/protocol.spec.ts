@@ -94,7 +94,7 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
     return nodes;
   });
   const [first, second] = list;
-  await page.getByRole('button', { name: 'via auto' }).click();
+  await page.getByRole('button', { name: /^via / }).click();
   await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${first}`) }).click();
   await putByHand(page, 'cart:alice', 'two');
   const refused = operations(page).last();

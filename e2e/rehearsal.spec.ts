@@ -31,7 +31,7 @@ function lecturer(page: Page, pause: () => Promise<unknown>) {
     },
     async partition() {
       await click('Partition');
-      for (const node of ['n1', 'n2']) await page.getByRole('dialog').getByText(node, { exact: true }).first().click();
+      await expect(page.getByRole('dialog')).toContainText('n1 and n2 apart from');
       await click('Create partition').then(pause);
     },
   };

@@ -137,7 +137,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect(page.locator('[data-band]')).toHaveCount(0);
 });
 
-test('the two clients start with different values and replicas', {
+test('the two clients start with different values and nodes', {
   tag: '@nightly',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
@@ -147,7 +147,7 @@ test('the two clients start with different values and replicas', {
     await client(page).getByRole('button', { name: 'Put', exact: true }).click();
     await expect(page.locator(`[data-ring-client=${name}]`)).toHaveAttribute(
       'data-via',
-      name === 'phone' ? 'n1' : 'n3',
+      name === 'phone' ? 'n1' : 'n4',
     );
   }
   await inPage(page, (lab) => lab.runFor(3000));

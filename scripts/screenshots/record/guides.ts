@@ -72,7 +72,6 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await press('Get');
   await clockStopped();
   await press('Partition');
-  for (const node of ['n1', 'n2']) await page.getByRole('dialog').getByText(node, { exact: true }).click();
   await press('Create partition');
   await put('["pen","ink","cup"]');
   await chooseClient('phone', 'n1');

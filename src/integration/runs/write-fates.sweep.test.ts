@@ -168,7 +168,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     const view = trace.atIndex(index + 1);
     const cards = cardValues(view, key, node, true, {
       lines: 1000,
-      fits: (row) => row.length === 1,
+      perLine: 1,
       naming: 'version',
     }).flat();
     const isOnCard = ({ id }: (typeof held.versions)[number]) => cards.some((card) => card.id === id);

@@ -33,7 +33,7 @@ export const requestsProjection: Projection<RequestsState> = {
     const started = requestStartedBy(state, event);
     if (started !== undefined) {
       setBounded(state.recent, started.request, started, MAX_REQUESTS);
-      recordEntry(state, started);
+      recordEntry(state, started, whole.cluster.session);
     }
     if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
 
@@ -48,9 +48,9 @@ export const requestsProjection: Projection<RequestsState> = {
   },
 };
 
-function recordEntry({ entries }: RequestsState, { client, request, via }: RequestView): void {
+function recordEntry({ entries }: RequestsState, { client, request, via }: RequestView, session: number): void {
   if (client === undefined || via === 'lab' || isLoadRequest(request)) return;
-  setBounded(entries, client, { first: entries.get(client)?.first ?? via, request, via }, MAX_CLIENT_ENTRIES);
+  setBounded(entries, client, { request, via, session }, MAX_CLIENT_ENTRIES);
 }
 
 function withFreshness(view: RequestView, whole: ClusterView): RequestView {

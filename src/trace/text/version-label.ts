@@ -3,7 +3,7 @@
 import { versionId } from '../events/causality';
 import type { Dot, ValueSummary } from '../events/event';
 import type { KeyView, VersionNode } from '../views/views';
-import { type Values, valueLabel, wholeLabel } from './value-label';
+import { LABEL_CHARACTERS, type Values, valueLabel, wholeLabel } from './value-label';
 
 export interface VersionLabel {
   /** `D2`, which also decides the colour. Undefined for a value without a version in the trace. */
@@ -23,17 +23,18 @@ export function versionLabel(
   key: KeyView | undefined,
   { dot, value }: { readonly dot?: Dot | undefined; readonly value?: ValueSummary | undefined },
   beside?: Values,
+  characters = LABEL_CHARACTERS,
 ): VersionLabel {
   const version = dot && key?.versions.get(versionId(dot));
   const name = version?.label;
-  const whole = wholeLabel(value);
+  const whole = wholeLabel(value, characters);
   if (whole !== undefined) return { name, text: whole, isWhole: true };
 
   const history = [...(key?.versions.values() ?? [])];
   const text =
     version === undefined
-      ? valueLabel(value, beside ?? valuesOf(headsOf(history)))
-      : valueLabel(version.value, valuesOf(comparedWith(version, history)));
+      ? valueLabel(value, beside ?? valuesOf(headsOf(history)), characters)
+      : valueLabel(version.value, valuesOf(comparedWith(version, history)), characters);
   return { name, text, isWhole: false };
 }
 

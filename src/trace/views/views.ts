@@ -229,11 +229,11 @@ export interface RequestsView {
 }
 
 export interface ClientEntry {
-  /** The entry node of the client's first request. */
-  readonly first: NodeId;
   /** Its last request that a node received, and that node. */
   readonly request: RequestId;
   readonly via: NodeId;
+  /** The session in which it was sent. */
+  readonly session: number;
 }
 
 export interface CountsView {

@@ -24,8 +24,8 @@ import { playbackOf } from '../playback/store';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
 import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
-import { automaticVia, changeForm, formOptions } from '../state/clients';
-import { useTeaching } from '../state/teaching';
+import { changeForm, formOptions } from '../state/clients';
+import { routeOf } from '../state/plugs';
 import { useUiStore } from '../state/ui-store';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
 import { type ActionRunner, createActionRunner, mayAct } from './action-runner';
@@ -147,31 +147,41 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     });
   };
 
-  // A queued request keeps the options that its form had, but `via auto` chooses among the nodes that run when it is sent.
+  // A queued request keeps the options that its form had.
   return {
     put(client: string, key: string, value: PlainValue, given: ClientPutOptions) {
-      const options = { ...formOptions(lab, client, 'put'), ...given };
+      const options = { ...formOptions(client, 'put'), ...given };
+      const { plug, entry } = routeOf(lab, client, key);
       return sendRequest({
         client,
         op: 'put',
         name: `put of “${truncateMiddle(toValueInput(value).text, MAX_NAMED_CHARACTERS)}”`,
         key,
-        content: [toValueInput(value), options],
+        content: [toValueInput(value), options, plug],
         usesContext: given.blind !== true,
-        work: (by) => by.put(key, value, { ...automaticVia(lab, client, key), ...options }),
+        work: (by) => by.put(key, value, { ...entry(), ...options }),
         follow: (form, result) => formAfterPut(form, value, result),
       });
     },
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
     get(client: string | undefined, key: string, given?: GetOptions) {
-      const options = { ...formOptions(lab, client, 'get'), ...given };
-      const work: ClientRequest['work'] = (by) => by.get(key, { ...automaticVia(lab, client, key), ...options });
-      return sendRequest({ client, op: 'get', key, content: options, work });
+      const options = { ...formOptions(client, 'get'), ...given };
+      const { plug, entry } = routeOf(lab, client, key);
+      const work: ClientRequest['work'] = (by) => by.get(key, { ...entry(), ...options });
+      return sendRequest({ client, op: 'get', key, content: [options, plug], work });
     },
     remove(client: string, key: string, given: ClientPutOptions) {
-      const options = { ...formOptions(lab, client, 'delete'), ...given };
-      const work: ClientRequest['work'] = (by) => by.delete(key, { ...automaticVia(lab, client, key), ...options });
-      return sendRequest({ client, op: 'delete', key, content: options, usesContext: given.blind !== true, work });
+      const options = { ...formOptions(client, 'delete'), ...given };
+      const { plug, entry } = routeOf(lab, client, key);
+      const work: ClientRequest['work'] = (by) => by.delete(key, { ...entry(), ...options });
+      return sendRequest({
+        client,
+        op: 'delete',
+        key,
+        content: [options, plug],
+        usesContext: given.blind !== true,
+        work,
+      });
     },
     loadSamples: () => writeSamples(SAMPLES),
     /** Reads a key through `node` at full speed, for a view that then plays the read itself. */
@@ -259,23 +269,6 @@ async function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, re
   });
 }
 
-/**
- * Suggests choosing a node for each client. Automatic routing sends all requests for a key to the same node, so the
- * clients would not notice the partition.
- */
-function showPartitionTip(): void {
-  const { clients, forms, stage } = useUiStore.getState();
-  if (stage === 'traffic') return; // generated clients already use every node
-  if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
-  if (!useScreen.getState().shows.requests) return;
-  if (useScreen.getState().size === 'phone') return; // the tip would cover the picture
-  if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
-  toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {
-    id: 'partition',
-    position: 'bottom-left', // below the form that it names, where it covers no node
-  });
-}
-
 /** Number of node names that fit in a menu item. */
 const MAX_NAMED_NODES = 6;
 const nodeGroupText = (group: readonly NodeId[]): string =>
@@ -322,7 +315,6 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {
         checkPartitionSize(lab.trace.latest().nodes.size, groups);
         await lab.partition(groups);
-        showPartitionTip();
       }),
     healAll: () => changeLinks('heal every link', () => lab.heal()),
   };

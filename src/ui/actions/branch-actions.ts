@@ -24,7 +24,10 @@ export const branchActions = (lab: ObservableLab) => ({
   },
 });
 
-export async function openBranch(lab: ObservableLab, options: Pick<OpenRunOptions, 'name' | 'executor'>): Promise<boolean> {
+export async function openBranch(
+  lab: ObservableLab,
+  options: Pick<OpenRunOptions, 'name' | 'executor'>,
+): Promise<boolean> {
   const { viewPosition } = useUiStore.getState();
   const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
   const { shown } = useRuns.getState();

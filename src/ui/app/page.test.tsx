@@ -39,7 +39,7 @@ describe('notices', () => {
     [844, 340],
   ] as const;
   const PICTURE = '[data-node], [data-card], [data-ring-client], [data-figure], [data-rows]';
-  const ADVICE = 'Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.';
+  const ADVICE = 'The write will be sent when the history before the reload is restored. Try again afterwards.';
 
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const boxesOf = (selector: string) =>

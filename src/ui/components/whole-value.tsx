@@ -1,5 +1,5 @@
 // Shows a value in full, including what lies beyond its preview in the trace.
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { findWholeValue } from '../../lab/inspection/whole-values';
 import type { ValueSummary } from '../../trace/events/event';
 import { useLab } from '../context/lab-context';
@@ -11,12 +11,14 @@ interface WholeValueProps {
   readonly name: string;
   /** Undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
+  /** Follows the value once the whole of it is known. */
+  readonly children?: (whole: ValueSummary) => ReactNode;
 }
 
 /** A longer value scrolls, so it needs the keyboard focus. */
 const MAX_UNSCROLLED_CHARACTERS = 80;
 
-export function WholeValue({ name, value }: WholeValueProps) {
+export function WholeValue({ name, value, children }: WholeValueProps) {
   const lab = useLab();
   const logged = useMemo(() => value && findWholeValue(lab, name, value), [lab, name, value]);
   const { result, problem } = useKeyRecords(name, value !== undefined && logged === undefined);
@@ -34,6 +36,7 @@ export function WholeValue({ name, value }: WholeValueProps) {
       >
         {type === 'string' ? `"${preview}"` : type === 'bytes' ? `0x${preview}` : preview}
       </p>
+      {whole !== undefined && children?.(whole)}
       {whole === undefined && (
         <p className="text-ink-2">
           The start of {bytesText(sizeBytes)}.{' '}

@@ -117,3 +117,12 @@ const REJECTION_REASONS: Readonly<Record<NonNullable<ReplicaView['refusedFor']>,
 /** Describes a replica's rejection, with the reason if the trace has one. */
 const rejectionText = ({ refusedFor }: Pick<ReplicaView, 'refusedFor'>): string =>
   refusedFor === undefined ? 'rejected' : `rejected: ${REJECTION_REASONS[refusedFor]}`;
+
+/** Whether the request met siblings, or a value that is concurrent with a deletion. */
+export function hasConflict(request: RequestView): boolean {
+  const { op, outcome } = request;
+  if (outcome !== 'ok' || op === 'delete') return false;
+
+  const found = returnedValues(request).length;
+  return found > 1 || (op === 'get' && found === 1 && returnedVersions(request).length > 1);
+}

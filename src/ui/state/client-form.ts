@@ -19,8 +19,10 @@ export interface ClientForm {
   readonly key: string;
   readonly text: string;
   readonly type: ValueType;
-  /** The node to send requests to, a region (see `viaRegion`), or `auto` to let the lab choose. */
-  readonly via: string;
+  /** The node, region or `auto` that the user has chosen. Undefined until then. `plugOf` says what applies. */
+  readonly via: string | undefined;
+  /** The client's latest request when the user last chose `via`. */
+  readonly repluggedAfter?: RequestId | undefined;
   /** Whether to send puts and deletes without a causal context. */
   readonly blind: boolean;
   /** Per-request quorum levels, which override the cluster's R and W. */
@@ -35,7 +37,7 @@ export const DEFAULT_FORM: ClientForm = {
   key: 'cart:alice',
   text: '["pen","ink"]',
   type: 'auto',
-  via: 'auto',
+  via: undefined,
   blind: false,
   quorum: {},
   typed: false,

@@ -1,17 +1,9 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
-import { isLargeCluster } from '../../base/cluster-size';
 import { omitUndefined } from '../../base/collections';
-import { type NodeId, nodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { RequestId } from '../../base/ids';
 import { quorumField } from '../../lab/settings/quorum-queries';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Operation } from '../../trace/events/event';
-import { sideOfClient, viewAtPartition } from '../../trace/facts/client-sides';
-import { nodesOfDatacenter } from '../../trace/facts/datacenters';
-import { isGone, isResponsive } from '../../trace/facts/faults';
-import { partitionStart, sidesOf } from '../../trace/facts/partition';
-import type { ClusterView } from '../../trace/views/views';
 import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
@@ -26,62 +18,10 @@ export const formOf = ({ forms, clients }: UiState, client: string): ClientForm 
 
 export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
 
-/** The entry node and quorum that a client's form has chosen. They apply to every request on that client's behalf. */
-export function formOptions(lab: ObservableLab, client: string | undefined, op: Operation) {
+/** The quorum that a client's form has chosen. It applies to every request on that client's behalf. */
+export function formOptions(client: string | undefined, op: Operation) {
   if (client === undefined) return {};
-  const { via, quorum } = formOf(useUiStore.getState(), client);
-  // The node may have left, or may have been chosen in another cluster.
-  return { ...(lab.view('nodes').has(nodeId(via)) && { via }), ...quorumField(op, quorum)?.quorum };
-}
-
-/** A form's `via` that names a region instead of a node. No node's name contains a space. */
-export const viaRegion = (dc: string): string => `region ${dc}`;
-
-/** Returns the region in which a client lives: the chosen one, that of its chosen node, or else the next in turn. */
-export function regionOfClient(ui: UiState, client: string, { cluster, nodes }: ClusterView): string | undefined {
-  const { via } = formOf(ui, client);
-  const regions = Object.keys(cluster.settings?.replicasPerDc ?? {});
-  const chosen = regions.find((dc) => viaRegion(dc) === via) ?? nodes.get(nodeId(via))?.dc;
-  return chosen ?? regions[Math.max(0, ui.clients.indexOf(client)) % regions.length];
-}
-
-/** The clients that a new partition separates. */
-export const firstPairOf = (clients: readonly string[]): readonly string[] => clients.slice(0, 2);
-
-/** The running nodes on a client's side of a partition. Empty without a partition that the network draws. */
-function runningOnSide(lab: ObservableLab, client: string): readonly NodeId[] {
-  const view = lab.trace.latest();
-  const sides = isLargeCluster(view.nodes.size) ? [] : sidesOf([...view.nodes.keys()], view);
-  if (sides.length === 0) return [];
-
-  const start = viewAtPartition(lab.trace, sides, partitionStart(view, sides));
-  const side = sides[sideOfClient(client, firstPairOf(useUiStore.getState().clients), sides, start, view)];
-  return side?.filter((node) => isResponsive(view, node)) ?? [];
-}
-
-/**
- * A client enters through a running replica in its region, or on its side of a partition. Otherwise, with `via auto`,
- * the second client enters through the key's second running replica, the third through the third, and so on. Without a
- * `via` in the result, the lab chooses, as it does for the first client.
- */
-export function automaticVia(lab: ObservableLab, client: string | undefined, key: string): { readonly via?: NodeId } {
-  if (client === undefined) return {};
-
-  const view = lab.trace.latest();
-  const running = preferenceListOf(lab.config, key, view.ring.changes).filter((node) => isResponsive(view, node));
-  const region = regionOfClient(useUiStore.getState(), client, view);
-  if (region !== undefined) {
-    const local = nodesOfDatacenter(view, region).filter((node) => !isGone(view, node));
-    const candidates = [...running, ...local.filter((node) => isResponsive(view, node)), ...local];
-    return omitUndefined({ via: candidates.find((node) => local.includes(node)) });
-  }
-
-  const side = runningOnSide(lab, client);
-  if (side.length > 0) return omitUndefined({ via: [...running, ...side].find((node) => side.includes(node)) });
-
-  const position = useUiStore.getState().clients.indexOf(client);
-  if (position < 1 || view.ring.change !== undefined) return {};
-  return omitUndefined({ via: running[position % running.length] });
+  return { ...quorumField(op, formOf(useUiStore.getState(), client).quorum)?.quorum };
 }
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
@@ -111,6 +51,24 @@ export function activateClient(name: string): void {
   } = formOf(useUiStore.getState(), client);
   choose({ client: name });
   if (!forms.has(name)) changeForm(name, (form) => ({ ...form, key, quorum: omitUndefined({ r, w }) }));
+}
+
+/** Activates a client, which a program or a link may have named. Returns false if the form cannot take it. */
+export function adoptClient(name: string): boolean {
+  const { clients, choose } = useUiStore.getState();
+  if (!clients.includes(name)) {
+    if (clients.length >= MAX_CLIENTS || validateClientName(name) !== undefined) return false;
+    choose({ clients: [...clients, name] });
+  }
+  activateClient(name);
+  return true;
+}
+
+/** Switches to the client that received the siblings, because its causal context covers them all. */
+export function openResolveDialog(response: { request: RequestId; key: string; client: string | undefined }): void {
+  const { clients, client, select, choose } = useUiStore.getState();
+  select({ selectedKey: response.key, selectedRequest: response.request });
+  choose({ dialog: 'resolve', client: clients.find((name) => name === response.client) ?? client });
 }
 
 /** Adds and activates a client. Returns its name, or undefined at the limit. */

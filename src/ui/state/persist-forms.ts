@@ -30,6 +30,8 @@ const fieldsSchema = z.object({
         .object({ text: z.string(), type: z.enum(['auto', 'string', 'json', 'bytes']), typed: z.boolean() })
         .optional(),
       via: z.string(),
+      /** Without this, a `via` of `auto` means that the user has chosen nothing. */
+      choseAuto: z.boolean().optional(),
       blind: z.boolean(),
       quorum: z.object(loadQuorumFields).default({}),
     }),
@@ -43,7 +45,7 @@ export function persistForms(): void {
   if (saved !== undefined) {
     const known = Object.entries(saved.forms).filter(([name]) => clients.includes(name));
     choose({
-      forms: new Map(known.map(([name, { value, ...fields }]) => [name, { ...DEFAULT_FORM, ...fields, ...value }])),
+      forms: new Map(known.map(([name, stored]) => [name, fromStoredForm(stored)])),
       ...(clients.includes(saved.client) ? { client: saved.client } : {}),
     });
     useWorkload.setState(omitUndefined(saved.workload));
@@ -58,10 +60,20 @@ export function persistForms(): void {
   });
 }
 
+type StoredForm = z.output<typeof fieldsSchema>['forms'][string];
+
+const fromStoredForm = ({ value, via, choseAuto, ...fields }: StoredForm): ClientForm => ({
+  ...DEFAULT_FORM,
+  ...fields,
+  ...value,
+  via: via === 'auto' && !choseAuto ? undefined : via,
+});
+
 const toStoredForm = ({ key, text, type, typed, via, blind, quorum }: ClientForm) => ({
   key,
   ...(text.length > MAX_VALUE_LENGTH ? {} : { value: { text, type, typed } }),
-  via,
+  via: via ?? 'auto',
+  choseAuto: via === 'auto',
   blind,
   quorum,
 });

@@ -14,6 +14,6 @@ it('a new cluster resets the entry nodes of the clients and the traffic, and kee
   prepareClientsFor(lab.config);
   await lab.close();
 
-  expect(formOf(useUiStore.getState(), 'laptop')).toMatchObject({ via: 'auto', text: 'cup' });
+  expect(formOf(useUiStore.getState(), 'laptop')).toMatchObject({ via: undefined, text: 'cup' });
   expect(useWorkload.getState().via).toBeUndefined();
 });

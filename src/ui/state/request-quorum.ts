@@ -45,7 +45,7 @@ export function setRequestLevel(level: QuorumLevel | undefined): void {
  * traffic, because it costs more.
  */
 export function prepareClientsFor(settings: Settings): void {
-  for (const name of useUiStore.getState().forms.keys()) changeForm(name, (form) => ({ ...form, via: 'auto' }));
+  for (const name of useUiStore.getState().forms.keys()) changeForm(name, (form) => ({ ...form, via: undefined }));
   useWorkload.setState({ via: undefined });
 
   const isLocal = errorMessageOf(() => checkQuorum(settings, { r: 'local_quorum', w: 'local_quorum' })) === undefined;

@@ -1,59 +1,39 @@
 // Checks the clients in the network's picture by measuring the page.
-import { range } from 'd3';
 import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from '../views/ring/geometry/label-placement';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
 
-function pointsOfArrow(name: string | undefined): readonly DOMPoint[] {
-  const arrow = document.querySelector<SVGPathElement>(`[data-request-arrow=${name}] path`);
-  return range(0, arrow?.getTotalLength() ?? 0, 2).flatMap(
-    (along) => arrow?.getPointAtLength(along).matrixTransform(arrow.getScreenCTM() ?? undefined) ?? [],
+/** Whether a client's cable joins its dock to the card of `node`. */
+export function isPluggedInto(name: string, node: string): boolean {
+  const cable = document.querySelector<SVGPolylineElement>(`[data-cable=${name}] polyline`);
+  const ends = [0, cable?.getTotalLength() ?? 0].map((along) =>
+    cable?.getPointAtLength(along).matrixTransform(cable.getScreenCTM() ?? undefined),
   );
+  return [`[data-client=${name}]`, `[data-node=${node}]`].every((selector, i) => {
+    const end = ends[i];
+    return end !== undefined && distanceToBox(boxOf(selector), end) < 2;
+  });
 }
 
-/** Whether a client's arrow, tag or words show that it enters through `via`. */
-export function showsEntry(name: string, via: string): boolean {
-  const node = boxOf(`[data-node=${via}]`);
-  const pill = all(`[data-ring-client=${name}]`)[0];
-  const points = pointsOfArrow(name);
-  const joinsEnds =
-    pill !== undefined &&
-    points.some((at) => distanceToBox(pill.getBoundingClientRect(), at) < 2) &&
-    points.some((at) => distanceToBox(node, at) < 14);
-
-  const hasTag = boxesOverlap(insetBox(node, -1, -1), boxOf(`[data-client-tag=${name}]`));
-  return joinsEnds || hasTag || new RegExp(`via\\s${via}\\b`).test(pill?.textContent ?? '');
-}
-
-/** Lists the pills and tags that cover something, and the arrows that cross something, leave their side or miss their ends. */
+/** Lists the docks that cover something, leave their side, spill their contents or have lost their cable. */
 export function clientProblems(): readonly string[] {
-  const solids = all('[data-node], [data-client], [data-client-tag], [data-mode] > [data-controls]');
-  const sides = all('[data-region]').map((side) => insetBox(side.getBoundingClientRect(), -1, -1));
-  const boxesApartFrom = (...own: readonly (Element | undefined)[]) =>
-    solids.filter((each) => !own.includes(each)).map((each) => insetBox(each.getBoundingClientRect(), 1, 1));
+  const solids = all('[data-node], [data-client], [data-mode] > [data-controls]');
+  const isPartition = all('[data-region-panel]').length === 0 && all('[data-region]').length > 0;
+  const sides = all(isPartition ? '[data-region]' : '[data-ring]').map((side) => side.getBoundingClientRect());
 
-  const ofTags = all('[data-client-tag]').map((tag) => {
-    const others = boxesApartFrom(tag, all(`[data-node=${tag.dataset.on}]`)[0]);
-    return (
-      others.some((other) => boxesOverlap(other, tag.getBoundingClientRect())) && `${tag.title}’s tag covers something`
-    );
-  });
-  const ofPills = all('[data-client]').flatMap((pill) => {
-    const { client: name = '', via = '' } = pill.dataset;
-    const box = pill.getBoundingClientRect();
-    const others = boxesApartFrom(pill);
-    const side = sides.length === 0 ? boxOf('[data-ring]') : sides.find((each) => isBoxInside(box, each));
-    const points = pointsOfArrow(name);
+  return all('[data-client][data-on]').flatMap((dock) => {
+    const { client: name = '', on: node = '' } = dock.dataset;
+    const box = dock.getBoundingClientRect();
+    const others = solids.filter((each) => each !== dock).map((each) => insetBox(each.getBoundingClientRect(), 1, 1));
+    const side = sides.find((each) => isBoxInside(boxOf(`[data-node=${node}]`), insetBox(each, -1, -1)));
 
-    return [
+    const problems = [
       others.some((other) => boxesOverlap(other, box)) && `${name} covers something`,
-      (!side || !isBoxInside(box, side) || points.some((at) => distanceToBox(side, at) > 0)) &&
-        `${name} leaves its side`,
-      others.some((other) => points.some((at) => distanceToBox(other, at) === 0)) &&
-        `${name}’s arrow crosses something`,
-      points.length > 0 && !showsEntry(name, via) && `${name}’s arrow misses its node`,
+      (side === undefined || !isBoxInside(box, insetBox(side, -1, -1))) && `${name} leaves its side`,
+      dock.scrollWidth > dock.clientWidth + 1 && `${name} spills its contents`,
+      !isPluggedInto(name, node) && `${name}’s cable misses ${node}`,
     ];
+    return problems.filter((problem) => problem !== false);
   });
-  return [...ofTags, ...ofPills].filter((problem) => problem !== false);
 }

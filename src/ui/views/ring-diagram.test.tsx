@@ -1,6 +1,6 @@
 // @module-tag long
 // The network with friendly and ugly data, at the sizes that it has on the page.
-import { range } from 'd3';
+import { range, sum } from 'd3';
 import { useState } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
@@ -11,8 +11,9 @@ import { frameClock } from '../browser/frame-clock';
 import type { ConfigInput } from '../context/page-context';
 import { OwnershipCard } from '../features/laboratory/placement/ownership-card';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
+import { formOf } from '../state/clients';
 import { useUiStore } from '../state/ui-store';
-import { clientProblems, showsEntry } from '../testing/client-checks';
+import { clientProblems, isPluggedInto } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
 import { boxesOverlap } from './ring/geometry/label-placement';
@@ -102,21 +103,23 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'last-write-wins': { ...SEATS, config: { conflicts: 'last-write-wins' } },
 };
 
-/** A chip has a tooltip, so `textProblems` would let it end in an ellipsis. */
-const cutValues = () =>
-  all('[data-replica] > span, [data-hints] > span')
-    .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)
-    .map(({ textContent }) => `cut off: ${textContent}`);
+/** The sizes of type of the values on the cards, of which a picture has one. */
+const valueSizes = () =>
+  new Set(
+    all('[data-replica] > :first-child, [data-hints] > :first-child').map((each) => getComputedStyle(each).fontSize),
+  );
 
-it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', async (_, scenario) => {
+it.each(Object.entries(SCENARIOS))('no text or dock collides with %s', async (_, scenario) => {
   const lab = await labAfter(scenario);
   for (const size of SIZES) {
     await show(lab, size);
-    expect.soft([...textProblems(), ...cutValues(), ...clientProblems()], size.join('×')).toEqual([]);
+    expect.soft([...textProblems(), ...clientProblems()], size.join('×')).toEqual([]);
+    expect.soft(valueSizes().size, size.join('×')).toBeLessThanOrEqual(1);
     const latest = scenario.endsWithGet ? 'laptop' : 'phone';
     expect.soft(all(`[data-ring-client=${latest}]`), size.join('×')).toHaveLength(1);
+    const counted = all('[data-client] [title^="Also here"]').map(({ textContent }) => Number(textContent));
     if (size[1] >= LAPTOP[1])
-      expect.soft(all('[data-ring-client]'), size.join('×')).toHaveLength(scenario.vias?.length ?? 2);
+      expect.soft(all('[data-ring-client]').length + sum(counted), size.join('×')).toBe(scenario.vias?.length ?? 2);
   }
 });
 
@@ -127,9 +130,8 @@ it('a narrow region leaves out the time of a request rather than cut it', async 
   await Promise.allSettled([lab.client('phone').put(KEY, 'pen', { via: 'n1' })]);
   await show(lab, [390, 400]);
 
-  const result = all('[data-ring-client=phone] > :last-child')[0];
-  expect(result?.textContent).toBe('unknown · 3 of 5');
-  expect(result?.scrollWidth).toBe(result?.clientWidth);
+  expect(textOf('[data-ring-client=phone]')).toMatch(/^phone .*unknown( Why\?)?$/);
+  expect([...textProblems(), ...clientProblems()]).toEqual([]);
 });
 
 it.each([...SIZES.slice(0, 4), [520, 250] as const])(
@@ -170,44 +172,41 @@ it('offers cutting from the first write until the first fault', async () => {
 });
 
 describe('after the seat steps', () => {
-  it('pills, cards and sides say who wrote what, and Heal is on the line', async () => {
+  it('docks, cards and sides say who wrote what, and Heal is on the line', async () => {
     await show(await labAfter(SEATS));
     expect(textOf('[data-ring-client=laptop]')).toBe('laptop put D2 W=2 n1✓ n2✓');
     expect(textOf('[data-replica=n1]')).toBe('D2 sold, ben, 95');
     expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 sold, ana, 80.*until n1 is reachable/);
     expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
-    expect(all('button').filter((each) => each.checkVisibility({ opacityProperty: true })).length).toBeLessThanOrEqual(
-      9,
-    );
+    expect(all('button[data-controls], [data-controls] button').length).toBeLessThanOrEqual(9);
 
     const heal = button('heal 6 links').element().getBoundingClientRect();
     expect(all('[data-region]').map((side) => boxesOverlap(side.getBoundingClientRect(), heal))).toEqual([true, true]);
   });
 
   it.each(['n1 n1', 'n4 n2', 'n3 n3', 'n4 n4', 'n5 n5'])(
-    'of clients that enter through %s, only the latest may have an arrow, and both show their nodes',
+    'of clients that enter through %s, each is plugged into its node',
     async (vias) => {
       const [phone = '', laptop = ''] = vias.split(' ');
       await show(await labAfter({ ...SEATS, vias: vias.split(' ') }));
-      expect(all('[data-request-arrow=laptop]')).toEqual([]);
-      expect([showsEntry('phone', phone), showsEntry('laptop', laptop)]).toEqual([true, true]);
+      expect([isPluggedInto('phone', phone), isPluggedInto('laptop', laptop)]).toEqual([true, true]);
       expect(clientProblems()).toEqual([]);
     },
   );
 
   it('a shortened value opens whole', async () => {
     await show(await labAfter({ ...SEATS, note: 'next to the emergency exit, behind the last pillar on the left' }));
-    await button(/^Values on n1/).click();
+    await button('Show D2 on n1').click();
     await expect.element(page.getByRole('dialog')).toHaveTextContent('next to the emergency exit');
   });
 
-  it('a get of siblings offers Why? after their values', async () => {
+  it('a get of siblings shows its quorum, and offers Resolve after their values', async () => {
     const lab = await labAfter(SEATS);
     await lab.heal();
     await lab.runFor(10_000);
     await lab.client('phone').get(KEY, { r: 3 });
     await show(lab);
-    expect(textOf('[data-ring-client=phone]')).toMatch(/2 siblings: ?D\d.*D\d.*Why\?$/);
+    expect(textOf('[data-ring-client=phone]')).toMatch(/R=3 n.✓ n.✓ n.✓ 2 siblings: D\d.*ben.*D\d.*ana.*Resolve…$/);
   });
 
   it('a rejected put offers Why?', async () => {
@@ -269,7 +268,7 @@ it('the enlarged ring’s legend shows the uneven shares of the replicas that ra
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
   await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
   expect(all('[data-mode=placement] [data-ring-client]')).toHaveLength(2);
-  expect([showsEntry('phone', 'n4'), showsEntry('laptop', 'n1')]).toEqual([true, true]);
+  expect([isPluggedInto('phone', 'n4'), isPluggedInto('laptop', 'n1')]).toEqual([true, true]);
   expect(clientProblems()).toEqual([]);
 
   await userEvent.keyboard('{Escape}');
@@ -395,18 +394,57 @@ it('a partition cross-fades: the new picture is complete at once, beneath a stil
   await expect.poll(() => all('[data-fading]')).toEqual([]);
 });
 
-it('before the first request, only the chosen client is outlined in the accent colour', async () => {
-  await show(await createLab(), LAPTOP, { client: 'laptop' });
-  const outlineOf = (name: string) =>
-    getComputedStyle(all('[data-client]').find((pill) => pill.textContent.includes(name)) ?? expect.unreachable())
-      .borderColor;
-  const sample = document.body.appendChild(document.createElement('span'));
-  sample.style.color = 'var(--accent)';
-  const accent = getComputedStyle(sample).color;
-  sample.remove();
+describe('a client', () => {
+  const nodeOf = (name: string) => all(`[data-client=${name}]`)[0]?.getAttribute('data-on');
+  const viaOf = (name: string) => formOf(useUiStore.getState(), name).via;
 
-  expect(outlineOf('laptop')).toBe(accent);
-  expect(outlineOf('phone')).not.toBe(accent);
+  it('is chosen by a click, and replugged by a drag or an arrow key, without cutting a link', async () => {
+    const lab = await labAfter({ vias: ['n1', 'n4'] });
+    await show(lab);
+    await button(/^Client laptop/).click();
+    expect([useUiStore.getState().client, viaOf('laptop')]).toEqual(['laptop', undefined]);
+
+    await userEvent.dragAndDrop(button(/^Client phone/), all('[data-node=n3]')[0] as Element);
+    await expect.poll(() => nodeOf('phone')).toBe('n3');
+    expect([useUiStore.getState().client, viaOf('phone'), lab.view('links').cut.size]).toEqual(['phone', 'n3', 0]);
+
+    await userEvent.type(button(/^Client phone/), '{ArrowRight}');
+    await expect.poll(() => nodeOf('phone')).toBe('n4');
+    expect([useUiStore.getState().viewPosition, ...clientProblems()]).toEqual(['live']);
+  });
+
+  it('says that it avoids its crashed node, and returns when that restarts', async () => {
+    const lab = await mountLaboratory({ lab: await labAfter({ vias: ['n1', 'n4'] }) });
+    await button('Crash n1').last().click();
+    await lab.runFor(100);
+    expect(nodeOf('phone')).toBe('n1');
+
+    await page.getByRole('button', { name: 'Get', exact: true }).click();
+    await expect.poll(() => nodeOf('phone')).toBe('n2');
+    await expect.poll(() => lab.view('requests').entries.get('phone')?.via).toBe('n2');
+    const { startedAt } = [...lab.view('requests').recent.values()].at(-1) ?? expect.unreachable();
+    await lab.runFor(500);
+    useUiStore.getState().goTo({ at: labTime(startedAt + 1) });
+    await expect.poll(() => textOf('[data-caption]')).toMatch(/^n1 is down, so phone uses n2\. phone asks/);
+
+    useUiStore.getState().goTo('live');
+    await lab.start('n1');
+    await lab.runFor(500);
+    await expect.poll(() => nodeOf('phone')).toBe('n1');
+  });
+});
+
+it('a value lights up its version under the pointer, and a click offers it whole for the form', async () => {
+  await show(await labAfter({ ...SEATS, note: 'aisle seat '.repeat(40) }));
+  await button('Show D2 on n1').hover();
+  expect(all('[data-lit]').map((each) => each.textContent.slice(0, 2))).toEqual(['D2', 'D2', 'D2']);
+
+  await button('Show D2 on n1').click();
+  expect(all('[role=menu]')).toEqual([]);
+  await expect.element(page.getByRole('dialog')).toHaveTextContent(/vector clock.*n1:\d/);
+  await button('Copy into the form').click();
+  const { key, text } = formOf(useUiStore.getState(), 'phone');
+  expect([key, JSON.parse(text).note]).toEqual([KEY, 'aisle seat '.repeat(40)]);
 });
 
 it('a frame between two renders shows no running timer beside the hint that its timeout caused', async () => {

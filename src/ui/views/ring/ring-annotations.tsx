@@ -14,7 +14,8 @@ import { useUiStore } from '../../state/ui-store';
 import type { ResolvedTheme } from '../common/use-theme';
 import type { LayerProps } from './cards/use-network';
 import { ClientLayer } from './clients/client-layer';
-import { usePlacedClients } from './clients/use-placed-clients';
+import { ContextCards } from './clients/context-cards';
+import { useDocks } from './clients/use-docks';
 import { NetworkHeader } from './controls/network-header';
 import { RingToolbar } from './controls/ring-toolbar';
 import { ShrinkButton } from './controls/shrink-button';
@@ -73,11 +74,11 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
 
   const { clients } = annotations;
   const headings = panelHeadings(frame, network, annotations.summaries, hidden);
-  const placedClients = usePlacedClients({ frame, scene, network, view }, annotations, headings);
+  const docks = useDocks({ frame, scene, network, view }, annotations, headings);
 
   const context: LabelContext = {
     ...{ frame, scene, network, headings },
-    clients: placedClients,
+    docks,
     setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
@@ -93,10 +94,11 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
       {describeLabels(context).map((text) => (
         <p key={text} role="img" aria-label={text} className="sr-only" />
       ))}
-      {frame.stage.hasClients && frame.mode !== 'regions' && (
-        <ClientLayer {...{ frame, scene, network, view, clients }} placed={placedClients} />
+      {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, docks }} />}
+      {frame.stage.hasClients && frame.stage.shape === 'plain' && (
+        <ClientLayer {...{ frame, scene, network, view, clients, docks }} />
       )}
-      {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
+      {frame.stage.shape === 'wide' && <ContextCards {...{ frame, network, view, clients }} />}
       <LabelLayer placed={placed} />
       {hasHeader && (
         <NetworkHeader

@@ -1,6 +1,6 @@
 // The layers of the main picture, and the gestures on them.
 
-import { useCallback, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { prefetchedComponent } from '../../browser/lazy-component';
@@ -10,6 +10,7 @@ import { useScreen } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { usePointAt } from '../common/pointed-node';
+import { lightUpPointedVersions } from '../common/pointed-version';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
@@ -36,7 +37,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const lesson = useScreen(({ guide }) => guide);
   const hidesParts = useScreen(({ hidden }) => hidden.length > 0);
   const cards = useRef<HTMLUListElement>(null);
-  const [menu, setMenu] = useState<{ readonly node: NodeId; readonly anchor: HTMLElement }>();
+  const [menu, setMenu] = useState<{ readonly node: NodeId; readonly anchor: HTMLElement; readonly byKey: boolean }>();
   const menuNode = menu?.node;
   const closeMenu = useCallback(() => setMenu(undefined), []);
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
@@ -47,15 +48,19 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const { layout, mode } = frame;
   const { boxes, points, links } = network;
 
-  const openMenu = (node: NodeId) => {
+  const openMenu = (node: NodeId, byKey = false) => {
     selectTarget({ kind: 'node', node });
     // A dot of the heat map has no element. It gets a card by being selected.
     const anchor = cards.current?.children[network.nodes.findIndex((each) => each.node === node)];
     if (!live || !(anchor instanceof HTMLElement)) return;
 
     useUiStore.setState({ showsNodeDetails: false });
-    setMenu({ node, anchor });
+    setMenu({ node, anchor, byKey });
   };
+  // The cards keep their first handler, because they render only when their contents change.
+  const latestOpenMenu = useRef(openMenu);
+  latestOpenMenu.current = openMenu;
+  const onMenu = useCallback((node: NodeId, byKey: boolean) => latestOpenMenu.current(node, byKey), []);
   const targets = { ...scene, ...network, layout, mode, tokens: frame.ring.tokens };
   const gestures = useRingGestures({
     links,
@@ -70,6 +75,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
   });
   usePointAt(hoveredNode);
+  useEffect(lightUpPointedVersions, []);
   const target = gestures.hovered?.target;
 
   const { meaning } = gestures;
@@ -106,7 +112,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
         <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
           <ul ref={cards} data-nodes="">
             {network.nodes.map((content) => (
-              <NodeCard key={content.node} content={content} controls={scene.cardControls} />
+              <NodeCard key={content.node} content={content} controls={scene.cardControls} onMenu={onMenu} />
             ))}
           </ul>
         </section>

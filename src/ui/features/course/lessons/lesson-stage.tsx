@@ -95,6 +95,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
         const cluster = (
           <div
             key={outlastsMoves ? firstRun : id}
+            data-cluster=""
             className={`flex min-w-0 flex-1 flex-col ${isCompared && isNarrow && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
           >
             {isCompared && <ClusterTitle id={id} />}

@@ -2,8 +2,6 @@
 
 import { ChevronDown } from 'lucide-react';
 import type { FormEvent } from 'react';
-import { type NodeId, nodeId } from '../../../../base/ids';
-import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
@@ -11,19 +9,17 @@ import { Button } from '../../../components/button';
 import { Checkbox, Input, TextArea } from '../../../components/fields';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
-import { NodeName } from '../../../components/node-name';
 import { SegmentedControl } from '../../../components/segmented-control';
-import { useLab, useView } from '../../../context/lab-context';
-import { nodesInView } from '../../../context/nodes';
+import { useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
-import { activateClient, formOf, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
+import { activateClient, KEY_INPUT_ID } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
-import { partitionSides } from '../../../views/ring/scene/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { RequestQueueLine } from './request-queue-line';
 import { useClient } from './use-client';
+import { useViaText, ViaMenu, ViaMenuItems } from './via-menu';
 
 const TYPES = [
   { value: 'auto', label: 'auto', title: 'Stored as JSON if it parses and round-trips unchanged, otherwise as text' },
@@ -90,7 +86,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
               </Button>
             )}
             <span className="ml-auto inline-flex">
-              <ViaMenu via={form.via} onChange={(via) => client.edit({ via })} />
+              <ViaMenu />
             </span>
           </>
         )}
@@ -160,10 +156,10 @@ interface ClientProps {
 }
 
 /** Chooses the client and its node, for which the one-row form has no tabs and no room. */
-function ClientMenu({ client: { name, form, edit } }: ClientProps) {
+function ClientMenu({ client: { name } }: ClientProps) {
   const clients = useUiStore((ui) => ui.clients);
   const hasOthers = useShows('context');
-  const via = useViaText(form.via);
+  const via = useViaText();
 
   return (
     <Menu
@@ -183,10 +179,7 @@ function ClientMenu({ client: { name, form, edit } }: ClientProps) {
         </MenuItem>
       ))}
       <hr className="my-1 border-line" />
-      <MenuItem checked={form.via === 'auto'} onSelect={() => edit({ via: 'auto' })}>
-        via auto
-      </MenuItem>
-      <ViaNodeMenuItems via={form.via} onChange={(via) => edit({ via })} />
+      <ViaMenuItems />
     </Menu>
   );
 }
@@ -214,69 +207,6 @@ function ValueField({ client: { form, read, edit } }: ClientProps) {
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}
     </div>
   );
-}
-
-/** Names where the active client's requests go, as in `via n3`, `via auto` or `in eu`. */
-function useViaText(via: string): string {
-  const lab = useLab();
-  const region = useUiStore((ui) => regionOfClient(ui, ui.client, lab.trace.latest()));
-  if (region !== undefined && !lab.view('nodes').has(nodeId(via))) return `in ${region}`;
-  return `via ${via.includes(' ') ? 'auto' : via}`;
-}
-
-function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
-  const regions = datacenterNames(useLab().config);
-  const text = useViaText(via);
-
-  return (
-    <Menu
-      trigger={
-        <Button
-          look="quiet"
-          size="tiny"
-          className="h-8! max-w-20 gap-0.5! pr-0! text-xs"
-          title="Node that receives the request"
-        >
-          <span className="truncate">{text}</span>
-          <ChevronDown aria-hidden size="0.75rem" className="shrink-0" />
-        </Button>
-      }
-    >
-      {regions.length === 0 && (
-        <MenuItem checked={text === 'via auto'} onSelect={() => onChange('auto')}>
-          auto: a live replica, another for each client
-        </MenuItem>
-      )}
-      {regions.map((dc) => (
-        <MenuItem key={dc} checked={text === `in ${dc}`} onSelect={() => onChange(viaRegion(dc))}>
-          in {dc}: a live replica there
-        </MenuItem>
-      ))}
-      <ViaNodeMenuItems via={via} onChange={onChange} />
-    </Menu>
-  );
-}
-
-function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
-  const lab = useLab();
-  const { view } = useView();
-  const nodes = nodesInView(view, lab);
-  const sides = partitionSides(nodes, view);
-  const key = useUiStore((ui) => formOf(ui, ui.client).key);
-  const replicas = key === '' ? [] : preferenceListOf(lab.config, key, view.ring.changes);
-  const sideOf = (node: NodeId) => sides.find((side) => side.nodes.includes(node))?.name;
-  return nodes.map((node) => {
-    const isDown = (view.nodes.get(node)?.state ?? 'live') !== 'live';
-    const isJoining = view.ring.joining.includes(node);
-    const hint = [replicas.includes(node) && 'replica', sideOf(node), isDown && 'down', isJoining && 'still joining']
-      .filter(Boolean)
-      .join(' · ');
-    return (
-      <MenuItem key={node} checked={via === node} onSelect={() => onChange(node)} {...(hint === '' ? {} : { hint })}>
-        <NodeName node={node} />
-      </MenuItem>
-    );
-  });
 }
 
 /** The value type, blind writes and quorums. While these options are closed, it lists those that are in use. */

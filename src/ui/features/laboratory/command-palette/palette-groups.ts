@@ -196,10 +196,10 @@ const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX
 
 const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
-function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+function clientItems({ actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const { client, clients } = useUiStore.getState();
   const form = formOf(useUiStore.getState(), client);
-  const { put, get, remove, read } = clientRequestHandlers(lab, actions, client, form);
+  const { put, get, remove, read } = clientRequestHandlers(actions, client, form);
   const disabled = !canAct || form.key === '';
   const key = shortLabel(form.key);
   const name = isolateRtl(client);

@@ -7,6 +7,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { shortKey } from '../../../../trace/text/short-value';
+import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
@@ -14,20 +15,40 @@ import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { useShows } from '../../../session/use-screen';
 import { useActiveClientForm } from '../../../state/clients';
+import { plugOf } from '../../../state/plugs';
 import { useUiStore } from '../../../state/ui-store';
 import { useSubject } from '../../../views/common/use-subject';
 import { NodePicker } from './node-picker';
+
+/**
+ * Proposes the selected node, or else a side that separates the first two clients: the first one's node and those that
+ * follow it, up to half of the cluster. With regions, it proposes the first client's region.
+ */
+function proposedSide(view: ClusterView, nodes: readonly NodeId[]): readonly NodeId[] {
+  const ui = useUiStore.getState();
+  if (ui.selectedNode !== undefined) return [ui.selectedNode];
+
+  const [first, second] = ui.clients.slice(0, 2).map((client) => plugOf(ui, client, view));
+  if (first?.kind !== 'node' || second?.kind !== 'node' || first.node === second.node) return [];
+  if (isLargeCluster(nodes.length)) return [first.node];
+
+  const regionOf = (node: NodeId) => view.nodes.get(node)?.dc;
+  if (regionOf(first.node) !== regionOf(second.node))
+    return nodes.filter((node) => regionOf(node) === regionOf(first.node));
+
+  const start = nodes.indexOf(first.node);
+  const following = [...nodes.slice(start), ...nodes.slice(0, start)].filter((node) => node !== second.node);
+  return following.slice(0, Math.floor(nodes.length / 2));
+}
 
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const nodes = useNodes();
   const { partition } = useActions();
   const canAct = useCanAct();
-  const [chosen, setChosen] = useState<readonly NodeId[]>(() => {
-    const { selectedNode } = useUiStore.getState();
-    return selectedNode === undefined ? [] : [selectedNode];
-  });
+  const lab = useLab();
+  const { config } = lab;
+  const [chosen, setChosen] = useState(() => proposedSide(lab.trace.latest(), nodes));
 
-  const { config } = useLab();
   const displayedKey = useSubject().key;
   const formKey = useActiveClientForm().key;
   const key = displayedKey ?? formKey;
@@ -43,7 +64,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <DialogFrame
       title="Make a partition"
-      description="Nodes can reach only their own side of the partition until the links are healed. Clients can reach every node."
+      description="Nodes can reach only their own side of the partition until the links are healed. A client stays on the side of its node."
       onClose={onClose}
       footer={
         <>

@@ -43,6 +43,8 @@ const PLAIN_CARD: CardContent = {
   load: undefined,
   below: [],
   hasStamps: false,
+  hasSmallValues: false,
+  hasDetails: false,
   keyName: undefined,
 };
 

@@ -4,13 +4,15 @@ import { STAGE_NAMES, type Stage } from '../../../../base/view-names';
 import { historyProgress } from '../../../../lab/browser-session/restore-history';
 import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
 import { describeEvent } from '../../../../trace/text/describe-event';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { ReplayStatus } from '../../../components/replay-status';
-import { useLab } from '../../../context/lab-context';
+import { useLab, useViewSelector } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
 import { useNarration } from '../../../context/use-narration';
 import { storageNode } from '../../../selectors/subject';
 import { useScreen } from '../../../session/use-screen';
+import { avoidedNode } from '../../../state/plugs';
 import { useIsRestoring, usePercent } from '../../../state/restoring';
 import { useUiStore } from '../../../state/ui-store';
 import { useSubject } from '../../../views/common/use-subject';
@@ -29,6 +31,20 @@ function fontSizeOf({ length }: string): string {
   return `clamp(0.75rem, max(${inLines(2)}, ${inLines(3)}), 1.1875rem)`;
 }
 
+/** The trace does not say why a client chose its node, so the page adds that to the first caption of its request. */
+function useDetourText(beat: CaptionedBeat | undefined): string {
+  const text = useViewSelector(({ view }) => {
+    const request = beat?.kind === 'request-sent' && beat.request ? view.requests.recent.get(beat.request) : undefined;
+    if (request?.client === undefined || view.requests.entries.get(request.client)?.request !== request.request)
+      return '';
+
+    const avoided = avoidedNode(useUiStore.getState(), request.client, view);
+    return avoided === undefined ? '' : `${avoided} is down, so ${request.client} uses ${request.via}. `;
+  });
+  useAnnouncement(text, 'notice');
+  return text;
+}
+
 /** Fills its parent, which must have a fixed height so that the diagram does not move. */
 export function Caption() {
   const isRestoring = useIsRestoring(useLab());
@@ -37,7 +53,8 @@ export function Caption() {
   const keyCaption = useNarration((story) => (isHidden ? undefined : story.keyCaption));
   const event = useNarration((story) => (keyCaption === undefined ? story.steppedTo : undefined));
   const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
-  const text = event === undefined ? sentence?.text : describeEvent(event);
+  const detour = useDetourText(event === undefined && keyCaption === undefined ? beat : undefined);
+  const text = event === undefined ? sentence && detour + sentence.text : describeEvent(event);
 
   const otherView = useOtherView(event === undefined ? beat : undefined);
   const leads = event === undefined && otherView === undefined;
@@ -53,7 +70,7 @@ export function Caption() {
         title={event === undefined ? undefined : text}
         style={{
           lineHeight: LINE_HEIGHT,
-          fontSize: leads && sentence ? fontSizeOf(captionText(sentence)) : undefined,
+          fontSize: leads && sentence ? fontSizeOf(detour + captionText(sentence)) : undefined,
         }}
         className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${otherView ? 'text-xs text-ink-2' : ''}`}
       >

@@ -1,7 +1,7 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 
 import { countOf } from '../../../../base/text/count-of';
-import { returnedValues, returnedVersions } from '../../../../trace/events/response-values';
+import { returnedVersions } from '../../../../trace/events/response-values';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
 import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
@@ -21,8 +21,9 @@ import { useCanAct } from '../../../context/page-context';
 import { clockText, durationText } from '../../../format/numbers';
 import { vectorClockText } from '../../../format/values';
 import { adviceForMissedQuorum } from '../../../selectors/quorum-shortfall';
-import { verdictOf } from '../../../selectors/request-summary';
+import { hasConflict, verdictOf } from '../../../selectors/request-summary';
 import { useShows } from '../../../session/use-screen';
+import { openResolveDialog } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { WhyButton } from '../../../views/why/why-button';
 import { MessagesButton } from '../request-details/messages-button';
@@ -279,22 +280,13 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
   return advice === undefined || !isWanted ? null : <p>{advice}</p>;
 }
 
-/** Offered if the request met siblings, or a value that is concurrent with a deletion. */
 function ResolveButton({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
   const hasForm = useShows('client-form'); // the recipient of a shared run has none
-  const { op, outcome } = request;
-  const found = returnedValues(request).length;
-  const hasConflict = found > 1 || (op === 'get' && found === 1 && returnedVersions(request).length > 1);
-  if (outcome !== 'ok' || op === 'delete' || !hasConflict || !(hasForm || canAct)) return null;
-  // Switch to the client that read the siblings, because its causal context covers them all.
-  const openResolveDialog = () => {
-    const { clients, client, select, choose } = useUiStore.getState();
-    select({ selectedKey: request.key, selectedRequest: request.request });
-    choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
-  };
+  if (!hasConflict(request) || !(hasForm || canAct)) return null;
+
   return (
-    <Button size="small" disabled={!canAct} onClick={openResolveDialog}>
+    <Button size="small" disabled={!canAct} onClick={() => openResolveDialog(request)}>
       Resolve…
     </Button>
   );

@@ -1,4 +1,4 @@
-// Draws the values on a node's card. If one is shortened, a click shows them whole.
+// Draws the values on a node's card. A click shows one whole.
 
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
@@ -9,40 +9,58 @@ import type { CardContent, LabelledValue } from './card-content';
 import { SMALL_TEXT } from './card-text';
 import { versionsHeld } from './card-values';
 import { ValueChip } from './value-chip';
+import { VersionDetails } from './version-details';
 import { VersionStamp } from './version-stamp';
 
-const ROWS = '@container/chips flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
-
 export function CardChips({ content, label }: { readonly content: CardContent; readonly label: string }) {
-  const { node, rows, keyName } = content;
-  const chips = rows.map((row) => (
-    <div key={row.map(keyOf).join()} className="flex w-full gap-[0.25em]">
-      {row.map((value) => (
-        <HeldValue key={keyOf(value)} value={value} content={content} />
-      ))}
-    </div>
-  ));
-  if (keyName === undefined || !rows.flat().some(({ isWhole }) => isWhole === false))
+  const { node, rows, keyName, hasDetails } = content;
+  const opens = ({ id, isWhole }: LabelledValue) =>
+    keyName !== undefined && id !== undefined && (hasDetails || isWhole === false);
+
+  const chipOf = (value: LabelledValue) => {
+    const chip = <HeldValue key={keyOf(value)} value={value} content={content} />;
+    if (!opens(value)) return chip;
+
+    const name = value.name ?? value.short.text;
     return (
-      <div role="img" aria-label={label} className={ROWS}>
-        {chips}
-      </div>
+      <Popover
+        key={keyOf(value)}
+        label={`${name} on ${node}`}
+        className="max-h-80 w-80 max-w-[90vw] space-y-2 overflow-auto p-3"
+        trigger={
+          <button type="button" aria-label={`Show ${name} on ${node}`} className={OPENER}>
+            {chip}
+          </button>
+        }
+      >
+        {(close) =>
+          value.stacked ? (
+            <WholeValues node={node} keyName={keyName ?? ''} />
+          ) : (
+            <VersionDetails keyName={keyName ?? ''} id={value.id ?? ''} isPlain={!hasDetails} onCopied={close} />
+          )
+        }
+      </Popover>
     );
+  };
 
   return (
-    <Popover
-      label={`Values on ${node}`}
-      className="max-h-80 w-80 max-w-[90vw] space-y-2 overflow-auto p-3"
-      trigger={
-        <button type="button" aria-label={label} className={ROWS}>
-          {chips}
-        </button>
-      }
+    // biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label
+    <div
+      role={rows.flat().some(opens) ? 'group' : 'img'}
+      aria-label={label}
+      className="@container/chips flex shrink-0 flex-col gap-[0.2em]"
     >
-      {() => <WholeValues node={node} keyName={keyName} />}
-    </Popover>
+      {rows.map((row) => (
+        <div key={row.map(keyOf).join()} className="flex w-full gap-[0.25em]">
+          {row.map(chipOf)}
+        </div>
+      ))}
+    </div>
   );
 }
+
+const OPENER = 'flex min-h-0! min-w-0! flex-auto rounded-[0.42em] text-left';
 
 const isFormer = ({ status }: LabelledValue): boolean => ['lost', 'replaced', 'delivered'].includes(status);
 
@@ -63,8 +81,8 @@ const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
 };
 
 function HeldValue({ value, content }: { readonly value: LabelledValue; readonly content: CardContent }) {
-  const { node, keyName, hasStamps } = content;
-  const { status, word, stacked, id, isWrapped, isOfLoad } = value;
+  const { node, keyName, hasStamps, hasSmallValues } = content;
+  const { status, word, stacked, id, isOfLoad } = value;
   const attributes = {
     [holderAttribute(value)]: node,
     'data-status': status,
@@ -79,7 +97,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
   return (
     <ValueChip
       {...attributes}
-      isWrapped={isWrapped}
+      isSmall={hasSmallValues}
       chip={value}
       isStruck={isFormer(value)}
       className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? '@max-[14em]/chips:gap-0.5 @max-[14em]/chips:px-0.5' : ''}`}

@@ -1,7 +1,9 @@
 // Fits what each node has to show into its slot. The result is plain data, from which a card or a tile is drawn.
 
+import { sum } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
+import { LABEL_CHARACTERS } from '../../../../trace/text/value-label';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
@@ -15,7 +17,7 @@ import type { NodeStatus } from '../scene/node-status';
 import { shownStatusOf } from '../scene/shown-scene';
 import { quotedChip } from '../scene/value-chips';
 import { arrangeNotes, beliefsShown, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
-import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
+import { CARD_PADDING_EM, CHIP_FRAME_EM, longValueEm, NAME_EM, smallTextEm, textEm } from './card-text';
 import { type CardValue, cardValues, type ValueOptions } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
@@ -57,6 +59,10 @@ export interface CardContent extends NodeLook {
   readonly load: KeyLoad | undefined;
   readonly below: readonly (readonly CardNote[])[];
   readonly hasStamps: boolean;
+  /** Whether its values have the smaller size of type. That is the same on all cards. */
+  readonly hasSmallValues: boolean;
+  /** Whether a click shows any of its values with its clock. In a lesson, it shows only those that are shortened. */
+  readonly hasDetails: boolean;
   /** The key whose whole values a click shows. Undefined if they must stay hidden. */
   readonly keyName: string | undefined;
 }
@@ -74,6 +80,8 @@ export interface CardContext extends NoteContext {
   readonly before: ClusterView | undefined;
   /** Whether a join has its own layout, whose cards have room for sample keys. */
   readonly hasColumn?: boolean;
+  /** Whether a figure beside the picture names the versions. */
+  readonly hasFigure: boolean;
 }
 
 /** In em. */
@@ -85,20 +93,25 @@ const WIDTHS = {
   linePadding: 0.4,
   colouredBorder: 0.2,
   bystander: 5.5,
+  /** Of a version's name, of a character of its label, and of a chip that shares its line. */
+  versionName: 1.7,
+  character: 0.48,
+  sharedChip: 3.3,
 };
-const CHIP_INNER_EM = 1.7;
 /** The share of a line that a note below a value takes. */
-const FOOTNOTE_SHARE = 0.6;
+const FOOTNOTE_SHARE = 0.75;
 
 export function nodeContents(context: CardContext, layout: NetworkLayout): readonly NodeContent[] {
   const { view, frame, scene } = context;
   const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
   const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
   const valuesOnTile = layout.tile && tileValues(context, key, layout.tile);
+  const { card } = layout;
+  const rowsOf = new Map(card && frame.hosts.map((node) => [node, valueRows(context, node, roomOf(context, card))]));
+  const isSmall = card !== undefined && [...rowsOf.values()].flat().some((row) => !fitsInLargeType(context, row, card));
 
   return frame.hosts.flatMap((node): NodeContent | readonly [] => {
-    const tall = layout.tallSlots?.get(node);
-    const slot = tall ?? layout.slots.get(node);
+    const slot = layout.slots.get(node);
     if (slot === undefined) return [];
 
     const status = shownStatusOf(node, view, context.hidden, frame.sides, beliefsShown(context));
@@ -106,14 +119,13 @@ export function nodeContents(context: CardContext, layout: NetworkLayout): reado
     const text = nodeText(context, node, status, layout.card !== undefined || holders.has(node));
     if (valuesOnTile !== undefined)
       return { ...look, ...valuesOnTile(node), text, kind: 'tile', fontPx: layout.tile?.fontPx ?? 0 };
-    if (layout.card === undefined) return [];
+    if (card === undefined) return [];
 
     // The hub has its full height from the start, so that its links stay in place while it fills.
     if (layout.hub?.node === node)
-      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
+      return { ...cardOf(context, look, status, { ...card, lines: layout.hub.lines }, [], false), box: slot, text };
 
-    const size = tall ? { ...layout.card, lines: 2 } : layout.card;
-    return { ...cardOf(context, look, status, size, valueRows(context, node, roomOf(context, size))), text };
+    return { ...cardOf(context, look, status, card, rowsOf.get(node) ?? [], isSmall), text };
   });
 }
 
@@ -122,9 +134,9 @@ function loadOf({ scene, frame }: CardContext, node: NodeId): KeyLoad | undefine
   return hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
 }
 
-type Room = Pick<ValueOptions, 'lines' | 'fits' | 'fillsRoom'>;
+type Room = Pick<ValueOptions, 'lines' | 'perLine' | 'characters'>;
 
-const SPOKEN_ROOM: Room = { lines: 6, fits: (row) => row.length === 1 };
+const SPOKEN_ROOM: Room = { lines: 6, perLine: 1 };
 
 function nodeText(context: CardContext, node: NodeId, status: NodeStatus, hasValues: boolean): NodeText {
   const { view, scene } = context;
@@ -134,7 +146,7 @@ function nodeText(context: CardContext, node: NodeId, status: NodeStatus, hasVal
     ...held.map((value) =>
       value.owners
         ? { ...value, word: `hint for ${nodeListText(value.owners)}` }
-        : labelled(context, node, value, 1, Number.POSITIVE_INFINITY, 1),
+        : labelled(context, node, value, () => true),
     ),
   ];
 
@@ -236,14 +248,20 @@ function cardOf(
   status: NodeStatus,
   { fontPx, lines, width: slotWidth }: CardSize,
   values: readonly (readonly CardValue[])[],
+  hasSmallValues: boolean,
 ): CardContent {
   const { frame, scene } = context;
   const { node } = look;
   const load = loadOf(context, node);
   const hasLoad = load !== undefined;
+  const withWord = (value: CardValue, row: readonly CardValue[]) =>
+    labelled(context, node, value, (word) => {
+      const taken = chipEm(context, value, fontPx, hasSmallValues) + WIDTHS.gap + smallTextEm(fontPx) * textEm(word);
+      return taken <= (slotWidth / fontPx - CARD_PADDING_EM) / row.length;
+    });
   const rows = [
     ...(context.hasColumn ? joinRows(context.view, scene.samples, node) : []),
-    ...values.map((row) => row.map((value) => labelled(context, node, value, row.length, slotWidth / fontPx, fontPx))),
+    ...values.map((row) => row.map((value) => withWord(value, row))),
   ].slice(0, lines - (hasLoad ? 1 : 0));
 
   const chips = rows.flat();
@@ -284,20 +302,17 @@ function cardOf(
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);
-  // In the smallest type, two lines of text are higher than a chip.
-  const overflowPx = Math.max(0, Math.floor((2 * wrappedTextEm(fontPx) - CHIP_INNER_EM) * fontPx));
-  const height =
-    (chips.some((chip) => chip.isWrapped) ? overflowPx : 0) +
-    cardHeight(isSmall ? 0 : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1)), fontPx);
+  const height = cardHeight(isSmall ? 0 : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1)), fontPx);
 
   return {
     ...look,
-    ...{ fontPx, heading, rows, load, emptySlot },
+    ...{ fontPx, heading, rows, load, emptySlot, hasSmallValues },
     kind: 'card',
     // A card grows from its name, so that the name and the buttons stay in place.
     box: { ...look.box, width: Math.round(width), height },
     below: filled,
     hasStamps: frame.stage.shape === 'wide',
+    hasDetails: !context.isGuided && context.hidden.length === 0,
     keyName: scene.hidesUserText ? undefined : scene.selectedKey?.name,
   };
 }
@@ -311,23 +326,23 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 /** A replica says how it was repaired while the caption is about a moment at most this much later. */
 const REPAIR_WORD_US = 100_000;
 
-/** The width of a chip with its count, in em. A word gets only the room that the value leaves. */
-function valueEm({ name, short, stacked, isWrapped }: CardValue, fontPx: number): number {
-  const prefix = name === undefined ? '' : `${name} `;
-  const text = isWrapped
-    ? twoLinesEm(prefix + short.text) * wrappedTextEm(fontPx)
-    : smallTextEm(fontPx) * textEm(prefix, 400) + textEm(short.text);
+/** The width of a chip with its count and its clock, in em. A word gets only the room that the value leaves. */
+function chipEm({ frame }: CardContext, { name, short, stacked }: CardValue, fontPx: number, isSmall: boolean): number {
+  const [nameEm, valueEm] = isSmall ? [longValueEm(fontPx), longValueEm(fontPx)] : [smallTextEm(fontPx), 1];
+  const text = (name === undefined ? 0 : nameEm * textEm(`${name} `, 400)) + valueEm * textEm(short.text);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
-  return text + count + CHIP_FRAME_EM;
+  return text + count + CHIP_FRAME_EM + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
 }
+
+const fitsInLargeType = (context: CardContext, row: readonly CardValue[], { width, fontPx }: CardSize): boolean =>
+  sum(row, (value) => chipEm(context, value, fontPx, false) + WIDTHS.chipGap) - WIDTHS.chipGap <=
+  width / fontPx - CARD_PADDING_EM;
 
 function labelled(
   { view, scene, frame }: CardContext,
   node: NodeId,
   value: CardValue,
-  sharing: number,
-  cardEm: number,
-  fontPx: number,
+  hasRoomFor: (word: string) => boolean,
 ): LabelledValue {
   const word = NAMED_STATUSES.find((status) => status === value.status);
   if (word === 'lost') return { ...value, word };
@@ -338,14 +353,11 @@ function labelled(
   const hasStamp = frame.stage.shape === 'wide';
   const repairWord = isFresh && !hasStamp && !isUnchanged ? REPAIR_WORDS[cause] : undefined;
   const wanted = value.owners ? '' : (word ?? repairWord ?? '');
-
-  const taken = valueEm(value, fontPx) + WIDTHS.gap + (hasStamp ? WIDTHS.stamp : 0);
-  const spare = (cardEm - CARD_PADDING_EM) / sharing - taken;
-  return { ...value, word: smallTextEm(fontPx) * textEm(wanted) <= spare ? wanted : '' };
+  return { ...value, word: hasRoomFor(wanted) ? wanted : '' };
 }
 
 /** The values of the selected key that a card with this much room shows. */
-function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext, node: NodeId, room: Room) {
+function valueRows({ view, before, frame, scene, hidden, isGuided, hasFigure }: CardContext, node: NodeId, room: Room) {
   const { selectedKey, hidesUserText } = scene;
   if (selectedKey === undefined) return [];
 
@@ -361,7 +373,7 @@ function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext
     ...room,
     naming: hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value',
     namesKey: !hasStamps && (hasOtherKey || hidden.includes('status')),
-    prefersValues: isGuided,
+    prefersValues: isGuided && !hasFigure,
     marksConflicts: scene.highlights.includes('divergence'),
   } as const;
 
@@ -373,8 +385,13 @@ function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext
 }
 
 function roomOf({ frame }: CardContext, { lines, width, fontPx }: CardSize): Room {
-  const besideEach = WIDTHS.chipGap + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
-  const room = width / fontPx - CARD_PADDING_EM + WIDTHS.chipGap;
-  const fits: Room['fits'] = (row) => row.reduce((sum, value) => sum + valueEm(value, fontPx) + besideEach, 0) <= room;
-  return { lines, fits, fillsRoom: true };
+  const stampEm = frame.stage.shape === 'wide' ? WIDTHS.stamp : 0;
+  const lineEm = width / fontPx - CARD_PADDING_EM;
+  const labelEm = (lineEm - CHIP_FRAME_EM - stampEm) / longValueEm(fontPx) - WIDTHS.versionName;
+  const characters = Math.floor(labelEm / WIDTHS.character);
+  return {
+    lines,
+    perLine: Math.max(stampEm > 0 ? 1 : 2, Math.floor(lineEm / (WIDTHS.sharedChip + stampEm))),
+    characters: characters > LABEL_CHARACTERS ? characters : undefined,
+  };
 }

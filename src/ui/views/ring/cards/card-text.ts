@@ -6,7 +6,7 @@ import { MIN_FONT_PX } from '../layout/card-sizes';
 
 export const NAME_EM = 1.15;
 /** A chip's border and padding. */
-export const CHIP_FRAME_EM = 1.15;
+export const CHIP_FRAME_EM = 0.95;
 /** The space between a card's edges and its chips. */
 export const CARD_PADDING_EM = 1.1;
 
@@ -16,16 +16,9 @@ export const smallTextEm = (fontPx: number): number => Math.max(0.85, MIN_FONT_P
 
 export const textEm = (text: string, weight = 600): number => textWidth(text, weight) / LABEL_FONT_PX;
 
-/** Two lines of this class fit in a chip. */
-export const WRAPPED_TEXT = 'text-[max(12px,0.78em)] leading-none';
-export const wrappedTextEm = (fontPx: number): number => Math.max(0.78, MIN_FONT_PX / fontPx);
-
-/** The least width of a value that may take two lines. */
-export function twoLinesEm(text: string): number {
-  const words = text.split(' ');
-  const widthOf = (line: readonly string[]) => textEm(line.join(' '), 700);
-  return Math.min(...words.map((_, i) => Math.max(widthOf(words.slice(0, i)), widthOf(words.slice(i)))));
-}
+/** The class of the values in a picture in which some are long, and its size. */
+export const LONG_VALUE_TEXT = 'text-[max(12px,0.8em)]';
+export const longValueEm = (fontPx: number): number => Math.max(0.8, MIN_FONT_PX / fontPx);
 
 export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.38em]';
 export const TILE_SHAPE = 'flex-col items-center justify-center rounded-[0.5em]';

@@ -8,16 +8,11 @@ import { cardValues, type ValueOptions } from './card-values';
 /** Its home replicas are n1, n3 and n4, and its first fallback is n2. */
 const KEY = 'cart:alice';
 
-const within =
-  (characters: number): ValueOptions['fits'] =>
-  (row) =>
-    row.map(({ name = '', short }) => name + short.text).join(' | ').length <= characters;
-
 function shown(lab: ObservableLab, options: Partial<ValueOptions> = {}) {
   return ['n1', 'n2', 'n3', 'n4'].flatMap((node) =>
     cardValues(lab.trace.latest(), KEY, nodeId(node), node !== 'n2', {
       lines: 3,
-      fits: within(24),
+      perLine: 2,
       naming: 'value',
       ...options,
     }).map((row) => `${node} ${chipsText(row)}${row[0]?.stacked ? ` +${row[0].stacked}` : ''} (${row[0]?.status})`),
@@ -49,7 +44,7 @@ it('a card says which value its replica holds and whether it is current, stale o
   await lab.close();
 });
 
-it('a card shows a hint’s value, and only the names of siblings whose labels do not fit', async () => {
+it('a card shows a hint’s value, and lets siblings share a line or stacks them', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.kill('n3');
   for (const qty of [2, 3]) await lab.client(`c${qty}`).put(KEY, { name: 'Alice', qty, city: 'Oslo' }, { via: 'n1' });
@@ -60,8 +55,8 @@ it('a card shows a hint’s value, and only the names of siblings whose labels d
     'n2 Alice, 2, Oslo (hint)',
     'n2 Alice, 3, Oslo (hint)',
   ]);
-  expect(shown(lab, { lines: 1 })[0]).toBe('n1 D1 | D2 (sibling)');
-  expect(shown(lab, { lines: 1, fits: within(4) })[0]).toBe('n1 D2 +1 (sibling)');
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 Alice, 2, Oslo | Alice, 3, Oslo (sibling)');
+  expect(shown(lab, { lines: 1, perLine: 1 })[0]).toBe('n1 Alice, 3, Oslo +1 (sibling)');
   await lab.close();
 });
 
@@ -124,7 +119,7 @@ it('marks the values of a load, which are not animated, and no others', async ()
   const view = lab.trace.latest();
   const marksOf = (key: string) =>
     [...view.nodes.keys()]
-      .flatMap((node) => cardValues(view, key, node, false, { lines: 3, fits: () => true, naming: 'value' }).flat())
+      .flatMap((node) => cardValues(view, key, node, false, { lines: 3, perLine: 1, naming: 'value' }).flat())
       .map(({ isOfLoad = false }) => isOfLoad);
 
   expect([...view.versions.keys()].map(marksOf)).toEqual([

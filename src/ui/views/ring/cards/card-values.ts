@@ -2,9 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { ValueSummary } from '../../../../trace/events/event';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
-import { literalLabel, wholeLabel } from '../../../../trace/text/value-label';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, onlyName, onlyValue, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
@@ -27,18 +25,16 @@ export interface CardValue extends Chip {
   readonly stacked?: number;
   /** A load wrote it. Such values arrive too often to be animated. */
   readonly isOfLoad?: boolean;
-  /** The value takes two lines of text. */
-  readonly isWrapped?: boolean;
   /** For a hint, the nodes that it is meant for. */
   readonly owners?: readonly NodeId[];
 }
 
 export interface ValueOptions {
   readonly lines: number;
-  /** Whether a line has room for these chips. */
-  readonly fits: (row: readonly CardValue[]) => boolean;
-  /** Shows a whole value in place of its label, if it fits. */
-  readonly fillsRoom?: boolean;
+  /** How many chips can share a line. */
+  readonly perLine: number;
+  /** The room for a label, if that is more than in a caption. */
+  readonly characters?: number | undefined;
   /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the status. */
   readonly naming: 'version' | 'value' | 'value only';
   /** A lesson speaks of values, so a whole one needs no name. */
@@ -50,7 +46,6 @@ export interface ValueOptions {
 }
 
 const MAX_PAIR_CHARACTERS = 16;
-const MAX_WHOLE_CHARACTERS = 60;
 
 /** Returns the versions of a key in a node's replica and in its hints. */
 export function versionsHeld(state: KeyState, node: NodeId) {
@@ -77,11 +72,9 @@ export function cardValues(
   const { status, stored, hinted, hints } = versionsHeld(state, node);
   if (status === 'empty' && hinted.length === 0) return [];
 
-  const { lines, fits, naming, namesKey, prefersValues } = options;
+  const { lines, perLine, characters, naming, namesKey, prefersValues } = options;
   const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
-  const fitsWithKey = (chip: Chip) =>
-    withKey(chip).length <= MAX_PAIR_CHARACTERS &&
-    fits([{ ...neutralChip(withKey(chip)), status: 'stored', id: undefined }]);
+  const fitsWithKey = (chip: Chip) => withKey(chip).length <= MAX_PAIR_CHARACTERS;
   // An old value does not name its key beside a current one that is too long to do so.
   const showsKey =
     namesKey &&
@@ -90,7 +83,7 @@ export function cardValues(
   const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
     const { id, request } = version;
     const chip = {
-      ...versionChip(view, key, version),
+      ...versionChip(view, key, version, { characters }),
       id,
       ...(request && isLoadRequest(request) && { isOfLoad: true }),
     };
@@ -113,52 +106,20 @@ export function cardValues(
   });
 
   // A card with one line prefers its replica, and names its hint in the heading.
-  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), fits);
-  const hintRows = inRows(envelopes, lines - replicaRows.length, () => false);
+  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), perLine);
+  const hintRows = inRows(envelopes, lines - replicaRows.length, 1);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
-  const rows = [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
-  // Siblings are compared with each other, so none gets the names of its fields just because it is shorter.
-  const mayNameFields = state.siblings.length <= 1;
-  const fullerTexts = ({ id }: CardValue) =>
-    options.fillsRoom && naming !== 'version' && !showsKey
-      ? wholeTexts(state.key?.versions.get(id ?? '')?.value, mayNameFields)
-      : [];
-  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fullerTexts(value), fits))));
+  return [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
 }
 
-/** Returns the whole value with the names of its fields, and then without them. */
-function wholeTexts(value: ValueSummary | undefined, mayNameFields: boolean): readonly string[] {
-  if (value === undefined) return [];
-
-  const named = mayNameFields ? literalLabel(value, MAX_WHOLE_CHARACTERS) : undefined;
-  return [named, wholeLabel(value, MAX_WHOLE_CHARACTERS, false)].filter((text) => text !== undefined);
-}
-
-/**
- * Prefers the `whole` texts, on one line or two. A label is never cut: where it does not fit, it wraps, or else its name
- * or its value stands alone.
- */
-function fitted(value: CardValue, whole: readonly string[], fits: ValueOptions['fits']): CardValue {
-  const withText = (text: string): CardValue => ({ ...value, short: plainText(text), isWhole: true });
-  const wrapped = (form: CardValue) => ({ ...form, isWrapped: true });
-  // A line does not break between a field's name and its value.
-  const wholeForms = whole.flatMap((text) => [withText(text), wrapped(withText(text.replaceAll(': ', ':\u00a0')))]);
-  const choices = [...wholeForms, value, wrapped(value), onlyValue(wrapped(value))];
-  return choices.find((form) => fits([form])) ?? onlyName(value);
-}
-
-function inRows(
-  values: readonly CardValue[],
-  lines: number,
-  fits: ValueOptions['fits'],
-): readonly (readonly CardValue[])[] {
+function inRows(values: readonly CardValue[], lines: number, perLine: number): readonly (readonly CardValue[])[] {
   if (lines < 1) return [];
   if (values.length <= lines) return values.map((value) => [value]);
 
   const alone = values.slice(values.length - lines + 1).map((value) => [value]);
   const rest = values.slice(0, values.length - alone.length);
-  const shared = [rest, rest.map(onlyValue), rest.map(onlyName)].find(fits);
-  return [shared ?? rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
+  const stack = rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 }));
+  return [rest.length <= perLine ? rest : stack, ...alone];
 }
 
 function shownStatusOf(

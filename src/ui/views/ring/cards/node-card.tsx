@@ -1,11 +1,10 @@
 // Draws a node once: as a card with its role, state and values, or as a tile with its name and versions.
 
-import { Ellipsis, Mail, Pause, Play, Power } from 'lucide-react';
+import { Mail, Pause, Play, Power } from 'lucide-react';
 import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
-import { Menu } from '../../../components/menu';
 import { useActions } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { versionColours, versionVariables } from '../../../format/version-colours';
@@ -20,15 +19,16 @@ import { boxStyle, CARD_FRAME, CARD_LOOKS, CARD_NAME, CARD_SHAPE, SMALL_TEXT, TI
 
 const LoadBar = prefetchedComponent(async () => (await import('./load-bar')).LoadBar);
 const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
-const NodeMenuItems = prefetchedComponent(async () => (await import('./node-menu-items')).NodeMenuItems);
 
 interface NodeCardProps {
   readonly content: NodeContent;
   readonly controls: RingScene['controls'];
+  /** REQUIRES: the same function in each render. */
+  readonly onMenu?: ((node: NodeId, byKey: boolean) => void) | undefined;
 }
 
 export const NodeCard = memo(
-  function NodeCard({ content, controls }: NodeCardProps) {
+  function NodeCard({ content, controls, onMenu }: NodeCardProps) {
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
@@ -59,7 +59,7 @@ export const NodeCard = memo(
             style={{ height: `${100 * utilisation}%`, background: LOAD_COLOURS[loadLevel] }}
           />
         )}
-        {content.kind === 'card' ? <Card content={content} controls={controls} /> : <Tile content={content} />}
+        {content.kind === 'card' ? <Card {...{ content, controls, onMenu }} /> : <Tile content={content} />}
         {content.suspicion === 'suspected' && kind === 'card' && <ConfirmationDots {...content} />}
       </li>
     );
@@ -121,9 +121,10 @@ function Tile({ content }: { readonly content: TileContent }) {
           data-tile-words=""
           className={`flex h-[1.25em] shrink-0 items-center gap-[0.15em] leading-[1.1] font-semibold ${SMALL_TEXT}`}
         >
-          {words.map(({ text, colour }) => (
+          {words.map(({ text, colour, version }) => (
             <span
               key={text}
+              data-version={version}
               translate={colour === undefined ? undefined : 'no'}
               className={
                 colour === undefined
@@ -150,43 +151,48 @@ function Tile({ content }: { readonly content: TileContent }) {
 
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 
-function Card({
-  content,
-  controls,
-}: {
-  readonly content: CardContent & NodeContent;
-  readonly controls: NodeCardProps['controls'];
-}) {
+function Card({ content, controls, onMenu }: NodeCardProps & { readonly content: CardContent }) {
   const { node, heading, rows, load, below, emptySlot } = content;
   const hasBody = rows.length > 0 || emptySlot !== undefined || load !== undefined;
+  const name = {
+    translate: 'no',
+    title: node,
+    className: `${CARD_NAME} ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`,
+  } as const;
 
   return (
     <>
-      <div className={`${LINE} h-[2.1em]`}>
-        <span
-          aria-hidden
-          translate="no"
-          title={node}
-          className={`${CARD_NAME} ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`}
-        >
-          {node}
-        </span>
+      <div className={`${LINE} h-[1.95em]`}>
+        {controls === 'none' ? (
+          <span {...name} aria-hidden>
+            {node}
+          </span>
+        ) : (
+          <button
+            {...name}
+            type="button"
+            aria-haspopup="menu"
+            aria-label={`More actions for ${node}`}
+            className={`${name.className} min-h-6! min-w-6! rounded-sm text-left underline-offset-2 hover:underline`}
+            onClick={({ detail }) => onMenu?.(node, detail === 0)}
+          >
+            {node}
+          </button>
+        )}
         <Notes notes={heading} />
         <span className="-mr-[0.25em] -ml-[0.45em] flex shrink-0 items-center">
-          {controls !== 'none' && (
-            <Buttons node={node} isLive={content.state === 'live'} hasMenu={controls === 'all'} />
-          )}
+          {controls !== 'none' && <PowerButton node={node} isLive={content.state === 'live'} />}
         </span>
       </div>
       {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
       {emptySlot && (
-        <div className={`${LINE} h-[1.75em]`}>
+        <div className={`${LINE} h-[1.6em]`}>
           <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{emptySlot}</span>
         </div>
       )}
       {load && <LoadBar {...load} colour={content.colour ?? 'var(--field-line)'} />}
       {below.map((line) => (
-        <div key={line[0]?.text} className={`${LINE} ${hasBody ? 'mt-[0.2em] h-[1.2em]' : 'h-[1.75em]'} pr-[0.2em]`}>
+        <div key={line[0]?.text} className={`${LINE} ${hasBody ? 'mt-[0.2em] h-[1.2em]' : 'h-[1.6em]'} pr-[0.2em]`}>
           <Notes notes={line} />
         </div>
       ))}
@@ -215,53 +221,28 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   );
 }
 
-const BUTTON = 'grid size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
+const BUTTON = 'size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
 const QUIET = 'text-ink-2 not-disabled:hover:bg-line not-disabled:hover:text-ink';
-/** The menu's button appears over the end of the heading under the pointer or the focus. */
-const ON_DEMAND =
-  'absolute right-full bg-raised opacity-0 group-hover:opacity-100 focus-visible:opacity-100 aria-expanded:opacity-100';
 
-function Buttons({
-  node,
-  isLive,
-  hasMenu,
-}: {
-  readonly node: NodeId;
-  readonly isLive: boolean;
-  readonly hasMenu: boolean;
-}) {
+function PowerButton({ node, isLive }: { readonly node: NodeId; readonly isLive: boolean }) {
   const { toggleNode } = useActions();
   const canAct = useCanAct();
-  const mayKill = useAllows('kill');
-  const PowerIcon = isLive ? Power : Play;
-  const power = `${powerVerb(isLive)} ${node}`;
+  if (!useAllows('kill')) return null;
 
+  const PowerIcon = isLive ? Power : Play;
+  const label = `${powerVerb(isLive)} ${node}`;
   return (
-    <span data-controls="" className="relative flex! h-[1.75em]">
-      {mayKill && (
-        <button
-          type="button"
-          aria-label={power}
-          title={power}
-          disabled={!canAct}
-          className={`${BUTTON} ${isLive ? QUIET : 'scale-90 bg-accent text-accent-ink'}`}
-          onClick={ignoreDoubleClick(() => void toggleNode(node))}
-        >
-          <PowerIcon aria-hidden size="1em" />
-        </button>
-      )}
-      {hasMenu && (
-        <Menu
-          trigger={
-            <button type="button" aria-label={`More actions for ${node}`} className={`${BUTTON} ${QUIET} ${ON_DEMAND}`}>
-              <Ellipsis aria-hidden size="1em" />
-            </button>
-          }
-        >
-          <NodeMenuItems node={node} />
-        </Menu>
-      )}
-    </span>
+    <button
+      type="button"
+      data-controls=""
+      aria-label={label}
+      title={label}
+      disabled={!canAct}
+      className={`grid! ${BUTTON} ${isLive ? QUIET : 'scale-90 bg-accent text-accent-ink'}`}
+      onClick={ignoreDoubleClick(() => void toggleNode(node))}
+    >
+      <PowerIcon aria-hidden size="1em" />
+    </button>
   );
 }
 

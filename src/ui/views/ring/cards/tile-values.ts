@@ -1,6 +1,7 @@
 // What a tile shows of the selected key: the names of its versions if it is large, and otherwise their colours.
 import type { NodeId } from '../../../../base/ids';
 import type { KeyState } from '../../../../trace/facts/replicas';
+import type { VersionNode } from '../../../../trace/views/views';
 import { versionColourIndex } from '../../../format/version-colours';
 import { type CardSize, isLargeTile } from '../layout/card-sizes';
 import type { NoteContext } from './card-notes';
@@ -11,6 +12,8 @@ export interface TileWord {
   readonly text: string;
   /** The index of a version's colour. Undefined for other words. */
   readonly colour?: number;
+  /** The version's id. */
+  readonly version?: string;
 }
 
 export interface TileValues {
@@ -38,17 +41,15 @@ export function tileValues({ view, scene, hidden }: NoteContext, key: KeyState |
     const { name, replicas } = scene.selectedKey ?? {};
     if (name === undefined || !replicas?.home.includes(node) || hidden.includes('status') || hidden.includes('replica'))
       return false;
-    return (
-      cardValues(view, name, node, true, { lines: 1, fits: () => true, naming: 'version' })[0]?.[0]?.status === 'stale'
-    );
+    return cardValues(view, name, node, true, { lines: 1, perLine: 1, naming: 'version' })[0]?.[0]?.status === 'stale';
   };
 
   return (node: NodeId): TileValues => {
     const stored = storedOn(node);
-    const labels = [...new Set([...stored, ...hintedOn(node)].map(({ label }) => label))];
+    const held = [...new Set([...stored, ...hintedOn(node)])];
     const isStale = isStaleOn(node);
     return {
-      words: isLargeTile(size) ? wordsThatFit(labels, isStale, size) : undefined,
+      words: isLargeTile(size) ? wordsThatFit(held, isStale, size) : undefined,
       bars: onAnyNode.map(({ id, label }) => ({
         id,
         colour: versionColourIndex(label),
@@ -60,8 +61,14 @@ export function tileValues({ view, scene, hidden }: NoteContext, key: KeyState |
   };
 }
 
-function wordsThatFit(labels: readonly string[], isStale: boolean, { width, fontPx }: CardSize): readonly TileWord[] {
-  const versions = labels.map((text): TileWord => ({ text, colour: versionColourIndex(text) }));
+function wordsThatFit(
+  held: readonly VersionNode[],
+  isStale: boolean,
+  { width, fontPx }: CardSize,
+): readonly TileWord[] {
+  const versions = held.map(
+    ({ id, label }): TileWord => ({ text: label, colour: versionColourIndex(label), version: id }),
+  );
   const stale = isStale ? [{ text: 'stale' }] : [];
   const widthOf = (words: readonly TileWord[]) =>
     smallTextEm(fontPx) *

@@ -10,7 +10,7 @@ import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/mes
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
-import { type Lane, layoutNetwork, type NetworkLayout, type Panel, withTallSlots } from '../layout/network-layout';
+import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
@@ -27,7 +27,8 @@ export interface Network {
   readonly points: ReadonlyMap<NodeId, Point>;
   readonly paths: MessagePaths;
   readonly panels: readonly Panel[];
-  readonly lanes: readonly Lane[];
+  /** The room that each card may fill. */
+  readonly slots: ReadonlyMap<NodeId, Box>;
   /** The place of the Heal button, if a partition's line has room for it. */
   readonly heal?: Box | undefined;
   readonly links: readonly ShownLink[];
@@ -64,6 +65,7 @@ export function useNetwork(
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
   const hasSuspicions = useShows('ring-details') && isGuided && frame.mode !== 'heat' && scene.shows.gossip;
+  const hasFigure = useShows('mechanisms');
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
   const involved = involvedNodes(frame, scene, view, selected);
@@ -72,7 +74,7 @@ export function useNetwork(
   const layout = useMemo(() => layoutOf(frame, placed, hasCuts), [frame, placed, hasCuts]);
   const hub = layout.hub?.node;
   const nodes = nodeContents(
-    { view, config, frame, scene, hidden, isGuided, before, hasColumn: hub !== undefined },
+    { view, config, frame, scene, hidden, isGuided, hasFigure, before, hasColumn: hub !== undefined },
     layout,
   );
 
@@ -101,13 +103,13 @@ export function useNetwork(
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
-  const { panels, lanes = [] } = layout;
+  const { panels, slots } = layout;
   const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], frame.stage.fontPx);
   return {
     ...geometry,
     nodes,
     panels,
-    lanes,
+    slots,
     heal,
     links,
     hub,
@@ -137,7 +139,7 @@ function involvedNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
 }
 
 function layoutOf(frame: RingFrame, nodes: readonly NodeId[], hasCuts: boolean): NetworkLayout {
-  const { mode, fixed, stage, hosts, isCompact, join } = frame;
+  const { fixed, stage, hosts, isCompact, join } = frame;
   if (fixed !== undefined) return fixed;
 
   // The column would hide a cut between two members.
@@ -150,17 +152,8 @@ function layoutOf(frame: RingFrame, nodes: readonly NodeId[], hasCuts: boolean):
     i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
   );
   const isPartition = frame.sides.length > 0;
-  const hasLanes = stage.hasClients && stage.shape === 'plain' && (stage.clientSlots.length === 0 || isPartition);
-  const layout = layoutNetwork({
-    ...stage,
-    area: stage.network,
-    nodes,
-    groups,
-    isCompact,
-    isPartition,
-    hasLanes,
-  });
-  return mode === 'network' ? withTallSlots(layout, stage.network) : layout;
+  const hasDocks = stage.hasClients && stage.shape === 'plain' && (!stage.isBelowRing || isPartition);
+  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, isCompact, isPartition, hasDocks });
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {

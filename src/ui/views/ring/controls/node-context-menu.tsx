@@ -1,4 +1,4 @@
-// Opens a node's menu beside its card, after a click or a right-click on it.
+// Opens a node's menu beside its card, after a click on its name or frame, or a right-click.
 
 import { useMemo } from 'react';
 import type { NodeId } from '../../../../base/ids';
@@ -10,6 +10,8 @@ import { NodeMenuItems } from '../cards/node-menu-items';
 interface NodeContextMenuProps {
   readonly node: NodeId;
   readonly anchor: HTMLElement;
+  /** The focus then goes to the menu's first item, and afterwards back to the node's name. */
+  readonly byKey?: boolean;
   readonly hasDialogs: boolean;
   readonly hasDetails?: boolean;
   /** The key whose values the menu shows, because the node's tile cannot. */
@@ -17,12 +19,15 @@ interface NodeContextMenuProps {
   readonly onClose: () => void;
 }
 
-export function NodeContextMenu({ node, anchor, keyName, onClose, ...items }: NodeContextMenuProps) {
-  const button = useMemo(() => ({ current: anchor }), [anchor]);
+export function NodeContextMenu({ node, anchor, byKey = false, keyName, onClose, ...items }: NodeContextMenuProps) {
+  const button = useMemo(
+    () => ({ current: (byKey ? anchor.querySelector<HTMLElement>('[aria-haspopup=menu]') : null) ?? anchor }),
+    [anchor, byKey],
+  );
   const side = useScreen(({ size }) => (size === 'phone' ? 'bottom' : 'right'));
 
   return (
-    <MenuContent {...{ button, side, onClose }} label={`Actions for ${node}`} align="start" byKey={false}>
+    <MenuContent {...{ button, side, byKey, onClose }} label={`Actions for ${node}`} align="start">
       {keyName !== undefined && (
         <div data-node-values="" className="mb-1 max-w-72 space-y-1 border-b border-line px-2 pt-1 pb-2 text-xs">
           <WholeValues {...{ node, keyName }} />

@@ -69,7 +69,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
       setting,
       summaries,
       headings,
-      clients: [],
+      docks: [],
       transfers: [],
       movable: undefined,
       keys: () => [key],

@@ -5,8 +5,7 @@ import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
 import { withLabels } from '../../walk/walk-layout';
 import type { Network } from '../cards/use-network';
-import { boxesOnRoute } from '../clients/request-curve';
-import type { PlacedClient } from '../clients/use-placed-clients';
+import type { Dock } from '../clients/use-docks';
 import type { KeyMarks } from '../geometry/key-marks';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
@@ -51,7 +50,7 @@ export interface LabelContext extends KeyLabelContext {
   };
   readonly summaries: readonly SideSummary[];
   readonly headings: readonly PanelHeading[];
-  readonly clients: readonly Pick<PlacedClient, 'box' | 'route' | 'tag'>[];
+  readonly docks: readonly Pick<Dock, 'box'>[];
   readonly transfers: readonly TransferArrow[];
   readonly dotLabels?: readonly Label[];
   /** The node whose token has a handle. */
@@ -69,16 +68,8 @@ const CUT_MARK_PX = 22;
 const MAX_NAME_CHARACTERS = 12;
 
 export function layOutLabels(context: LabelContext): RingLabels {
-  const { frame, scene, setting, headings, clients } = context;
-  const arrows = clients.flatMap(({ route = [] }) => boxesOnRoute(route));
-
-  const occupied = [
-    ...occupiedBoxes(context),
-    ...clients.flatMap(({ box, tag }) => [box, tag?.box].filter((each) => each !== undefined)),
-    // A name on an arrow would seem to label that request.
-    ...(setting === 'laboratory' && scene.quorums.length === 0 ? [] : arrows),
-    ...headings.map(({ box }) => box),
-  ];
+  const { frame, headings, docks } = context;
+  const occupied = [...occupiedBoxes(context), ...[...docks, ...headings].map(({ box }) => box)];
   const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing(frame.mode) ? frame.layout : undefined);
 
   const onRing = frame.isCompact
@@ -98,11 +89,12 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
 
   return [
     ...stage.corners,
+    ...stage.clientSlots,
     ...(hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : []),
     ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
-    ...(arrow ? boxesOnRoute(pointsOnArrow(layout, arrow)) : []),
+    ...(arrow ? pointsOnArrow(layout, arrow).map((at) => boxAround(at, ARROW_STEP_PX / 2, ARROW_STEP_PX / 2)) : []),
     ...[...beads.map(({ label }) => label), ...labels].map(({ box }) => box),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),

@@ -16,9 +16,11 @@ const SPAN_EM = { least: 16, perBox: 5 };
 /** The top two of five cards span this share of the oval. So do two alone, which a partition then leaves in place. */
 const TOP_PAIR_SPAN = 0.8;
 /** The middle row of five cards is this far down, which leaves room for the links to the lowest. */
-const MIDDLE_ROW = 0.58;
+const MIDDLE_ROW = 0.53;
+/** A link from the top row to the lowest card passes the middle row at this distance. */
+const LINK_CLEARANCE_PX = 8;
 /** Wider cards stand below their clients, at the edges. */
-const MAX_PAIRED_EM = 13;
+const MAX_PAIRED_EM = 16;
 /** Rounding must not make boxes that just fit collide. */
 const TOLERANCE_PX = 0.5;
 
@@ -80,7 +82,10 @@ export function onOval(count: number, area: Box, size: CardSize, startsAtTop = f
     offsets.map((x, i) => ({ x: area.x + area.width / 2 + x, y: area.y + area.height / 2 + (ys[i] ?? 0) }));
 
   const hasTopPair = isPentagon || (count === 2 && size.lines > 0 && size.width < MAX_PAIRED_EM * size.fontPx);
-  const paired = xs.map((x, i) => (hasTopPair && i < 2 ? (Math.sign(x) * TOP_PAIR_SPAN * span.x) / 2 : x));
+  const reachedAtMiddleRow = MIDDLE_ROW - size.height / 2 / span.y;
+  const clearOffset = ((span.x - size.width) / 2 - LINK_CLEARANCE_PX) / (1 - reachedAtMiddleRow);
+  const topOffset = Math.min((TOP_PAIR_SPAN * span.x) / 2, isPentagon ? Math.max(clearOffset, pitch.x / 2) : span.x);
+  const paired = xs.map((x, i) => (hasTopPair && i < 2 ? Math.sign(x) * topOffset : x));
   return [paired, xs].map(centresAt).find((centres) => areApart(centres, size));
 }
 

@@ -1,7 +1,10 @@
-// The sizes of cards, in units of their font size (em), and the order in which a layout gives up space.
+// The sizes of a card, a tile and a dock, in units of their font size (em). Each has one shape, which is scaled to fit.
 import type { Size } from '../../../browser/use-size';
+import { clamp } from '../geometry/ring-geometry';
 
-const CARD_EM = { heading: 2.2, line: 2.05, bottom: 0.3 } as const;
+const CARD_EM = { heading: 2.05, line: 1.8, bottom: 0.25, leastWidth: 7, gap: { width: 0.7, height: 0.45 } } as const;
+/** `height` is that of a dock with one line, and `plug` the length of its cable. */
+export const DOCK_EM = { height: 1.9, line: 1.7, plug: 0.7, padding: 1.05, gap: 0.35 } as const;
 export const MIN_FONT_PX = 12;
 export const LAPTOP_FONT_PX = 18;
 
@@ -17,42 +20,8 @@ export interface CardSize extends Size {
 export const cardHeight = (lines: number, fontPx: number): number =>
   Math.round((CARD_EM.heading + (lines === 0 ? 0 : lines * CARD_EM.line + CARD_EM.bottom)) * fontPx);
 
-/** The font size of a client's pill beside cards with this one. */
-export const pillFontPx = (fontPx: number): number => Math.max(MIN_FONT_PX, 0.85 * fontPx);
-
-/** `cost` says how much worse a shape is than the first. A font that is a tenth smaller costs 0.1. */
-type Shape = readonly [widthEm: number, lines: number, cost: number];
-
-const SHAPES: Readonly<Record<CardStyle['shape'], readonly Shape[]>> = {
-  plain: [
-    [12.5, 2, 0],
-    [10.8, 2, 0.09],
-    [12.5, 1, 0.16],
-    [10.8, 1, 0.22],
-    [8.6, 2, 0.3],
-    [8.6, 1, 0.59],
-    [7, 1, 0.89],
-  ],
-  wide: [
-    [19.5, 3, 0],
-    [19.5, 2, 0.3],
-    [14, 3, 0.5],
-    [14, 2, 0.7],
-    [12, 2, 0.9],
-  ],
-};
-
-/** The free space between cards: enough for a message's label, or only enough to tell the cards apart. */
-const GAPS = [
-  { widthEm: 4.5, heightEm: 2.2, cost: 0 },
-  { widthEm: 2.4, heightEm: 1, cost: 0.12 },
-  { widthEm: 0.7, heightEm: 0.45, cost: 0.4 },
-];
-const FONT_STEP = 0.94;
-/** The least sizes of values on a small, a laptop's and a desktop's screen. Going below one has a cost of its own. */
-const READABLE = { fontsPx: [14, LAPTOP_FONT_PX, 24], cost: 0.25 };
-/** On a projector, the text shrinks last. */
-const LARGE_TYPE_WEIGHT = 12;
+/** The font size of a dock beside cards with this one. */
+export const dockFontPx = (fontPx: number): number => Math.max(MIN_FONT_PX, 0.85 * fontPx);
 
 export interface CardStyle {
   /** The font size to use if there is room. */
@@ -62,32 +31,33 @@ export interface CardStyle {
   readonly shape: 'plain' | 'wide';
 }
 
-/** Returns the sizes to try, best first. */
-export function cardSizes({ fontPx: preferred, isLargeType, shape }: CardStyle) {
+const SHAPES = { plain: { maxWidthEm: 15.5, lines: 2 }, wide: { maxWidthEm: 19.5, lines: 3 } } as const;
+const FONT_STEP = 0.94;
+/** A font that is a tenth smaller costs 0.1, or on a projector this many times as much. */
+const COSTS = { largeType: 12, fewerLines: 0.2, narrowest: 0.9 };
+
+/** Returns the sizes of a card that is about `widthPx` wide, largest first. */
+export function cardSizes({ fontPx: preferred, isLargeType, shape }: CardStyle, widthPx: number, gap?: Size) {
+  const { maxWidthEm, lines } = SHAPES[shape];
+  const widthEm = clamp(widthPx / preferred, CARD_EM.leastWidth, maxWidthEm);
+  const sizeOf = (fontPx: number, em: number, count: number, least?: Size): CardSize => ({
+    fontPx,
+    lines: count,
+    width: Math.floor(em * fontPx),
+    height: cardHeight(count, fontPx),
+    gap: least ?? { width: CARD_EM.gap.width * fontPx, height: CARD_EM.gap.height * fontPx },
+  });
+
   const fonts = [preferred];
   for (let font = preferred; font > MIN_FONT_PX; fonts.push(font)) font = Math.max(MIN_FONT_PX, font * FONT_STEP);
+  const costOf = (fontPx: number) => (1 - fontPx / preferred) * (isLargeType ? COSTS.largeType : 1);
 
-  const costOf = (fontPx: number) => {
-    const missed = READABLE.fontsPx.filter((px) => fontPx < px && px <= preferred && preferred >= LAPTOP_FONT_PX);
-    return (1 - fontPx / preferred) * (isLargeType ? LARGE_TYPE_WEIGHT : 1) + missed.length * READABLE.cost;
-  };
-
-  const options = fonts.flatMap((fontPx) =>
-    SHAPES[shape].flatMap(([widthEm, lines, shapeCost]) =>
-      GAPS.map((gap) => ({
-        cost: costOf(fontPx) + shapeCost + gap.cost,
-        size: {
-          fontPx,
-          lines,
-          width: Math.round(widthEm * fontPx),
-          height: cardHeight(lines, fontPx),
-          gap: { width: gap.widthEm * fontPx, height: gap.heightEm * fontPx },
-        },
-      })),
-    ),
-  );
-
-  return options.sort((a, b) => a.cost - b.cost);
+  const sizes = fonts.flatMap((fontPx) => [
+    { cost: costOf(fontPx), size: sizeOf(fontPx, widthEm, lines, gap) },
+    { cost: costOf(fontPx) + COSTS.fewerLines, size: sizeOf(fontPx, widthEm, lines - 1, gap) },
+  ]);
+  const narrowest = sizeOf(MIN_FONT_PX, shape === 'wide' ? widthEm : CARD_EM.leastWidth, lines - 1);
+  return [...sizes.sort((a, b) => a.cost - b.cost), { cost: costOf(MIN_FONT_PX) + COSTS.narrowest, size: narrowest }];
 }
 
 const TILE_EM = { height: 1.9, character: 0.62, padding: 1.2, gap: 0.35 };

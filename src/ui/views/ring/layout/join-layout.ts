@@ -7,7 +7,7 @@ import type { NetworkLayout } from './network-layout';
 /** The least length of a link, on which a key's chip travels. */
 const LINK_EM = 9;
 /** A narrower card would cut off a key's name. */
-const MIN_CARD_EM = 12;
+const CARD_EM = 12.5;
 const MAX_PITCH = 1.6;
 
 /** Returns undefined if the column does not fit. The new node's card has a line for each member. */
@@ -18,12 +18,12 @@ export function layoutJoin(
   style: CardStyle,
 ): NetworkLayout | undefined {
   const members = nodes.filter((node) => node !== joining);
-  const card = cardSizes(style)
+  const card = cardSizes(style, CARD_EM * style.fontPx)
+    .slice(0, -1)
     .map(({ size }) => size)
     .find(
       ({ lines, width, height, fontPx, gap }) =>
         lines === 1 &&
-        width >= MIN_CARD_EM * fontPx &&
         2 * width + LINK_EM * fontPx <= area.width &&
         members.length * (height + gap.height) - gap.height <= area.height,
     );

@@ -1,7 +1,9 @@
+import { cross, range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../base/ids';
-import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../geometry/label-placement';
-import { distance, evenAngles } from '../geometry/ring-geometry';
+import { type Box, boxesOverlap, centreOf, distanceToBox, insetBox, isBoxInside } from '../geometry/label-placement';
+import { linkSegment } from '../geometry/message-paths';
+import { distance, evenAngles, interpolatePoint } from '../geometry/ring-geometry';
 import { isLargeTile } from './card-sizes';
 import { layoutNetwork } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
@@ -44,7 +46,7 @@ function laidOut(request: Partial<StageRequest>, count: number, sides = 0) {
       nodes,
       groups,
       isCompact: false,
-      hasLanes: stage.clientSlots.length === 0,
+      hasDocks: !stage.isBelowRing,
     }),
   };
 }
@@ -87,11 +89,29 @@ describe('the network’s layout', () => {
       expect(laidOut({ width: 668, height: 620, textScale: 19 / 16 }, 5, sides).card?.fontPx).toBe(20);
   });
 
-  it('fits a client, a large ring and five cards, no three in a row, into a lesson on a phone', () => {
-    const { stage, slots, card } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
+  it('fits a large ring and five cards, no three in a row, into a lesson on a phone', () => {
+    const { slots, card } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
     const rows = new Set([...slots.values()].map(({ y }) => Math.round(y / 10)));
-    expect([stage.clientSlots.length, card !== undefined]).toEqual([1, true]);
+    expect(card).toBeDefined();
     expect(rows.size).toBeGreaterThan(2);
+  });
+
+  it.each([
+    { width: 734, height: 525 },
+    { width: 1160, height: 800 },
+    { width: 390, height: 400 },
+    { width: 520, height: 250 },
+  ])('leaves each link between five full cards in sight, at $width×$height', (size) => {
+    const { slots, card } = laidOut(size, 5);
+    const cards = [...slots.values()];
+    const links = cross(cards, cards).flatMap(([a, b]) => linkSegment(a, b) ?? []);
+    const points = links.flatMap(({ a, b }) => range(21).map((i) => interpolatePoint(a, b, i / 20)));
+
+    expect(links).toHaveLength(20);
+    expect(points.filter((at) => cards.some((box) => distanceToBox(box, at) === 0))).toEqual([]);
+    if (size.height < 400) return;
+    expect(card?.lines).toBe(2);
+    expect(Math.min(...links.map(({ a, b }) => distance(a, b)))).toBeGreaterThan(1.7 * (card?.fontPx ?? 0));
   });
 
   it.each([3, 5, 8])('lines up the two halves of an oval of %i cards exactly', (count) => {

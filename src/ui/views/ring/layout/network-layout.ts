@@ -1,11 +1,11 @@
 // The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
 // It knows neither the key nor the request, so these cannot move a node.
 import type { NodeId } from '../../../../base/ids';
-import { type Box, boxAround, boxesOverlap, centreOf, insetBox } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
-import { clamp, MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
+import { MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
 import { inRows, onNearestOval, onOval, rowsHeight } from './arrangements';
-import { type CardSize, type CardStyle, cardHeight, cardSizes, pillFontPx, tileSizes } from './card-sizes';
+import { type CardSize, type CardStyle, cardSizes, DOCK_EM, dockFontPx, tileSizes } from './card-sizes';
 
 export interface Panel {
   readonly group: NodeGroup;
@@ -14,10 +14,6 @@ export interface Panel {
   readonly heading: Box;
   /** Set for a region's panel, which has a footer for its clients. */
   readonly region?: { readonly footer: Box; readonly fontPx: number };
-}
-
-export interface Lane extends Box {
-  readonly edge: 'left' | 'top';
 }
 
 export interface NetworkLayout {
@@ -29,10 +25,6 @@ export interface NetworkLayout {
   readonly panels: readonly Panel[];
   /** The direction in which the panels follow each other. */
   readonly axis: 'x' | 'y';
-  /** The strips that are kept free for clients: one in each panel, or one in all. */
-  readonly lanes?: readonly Lane[];
-  /** The space into which a card of one line may grow, if it needs a second. */
-  readonly tallSlots?: ReadonlyMap<NodeId, Box>;
   /** A node with a taller card than the others. Only its links are drawn. */
   readonly hub?: { readonly node: NodeId; readonly lines: number };
 }
@@ -46,7 +38,8 @@ export interface NetworkRequest extends CardStyle {
   readonly isCompact: boolean;
   /** The card sizes to try, if not those of the style. */
   readonly sizes?: ReturnType<typeof cardSizes>;
-  readonly hasLanes?: boolean;
+  /** Whether to keep strips above and below the nodes free for the clients' docks. */
+  readonly hasDocks?: boolean;
   /** How far the panels at the top extend above `area`. */
   readonly headroom?: number;
   /** Whether the groups are the sides of a partition, whose headings then stand next to its line. */
@@ -59,14 +52,25 @@ const MAX_PANELS = 8;
 export const MAX_NODES_WITH_EQUAL_CARDS = 6;
 /** In units of the preferred font size. */
 const PANEL_EM = { gap: 0.9, heading: 1.5, padding: 0.6, tightPadding: 0.35 };
-/** In units of a pill's font size. An area of at least `roomyArea` has a lane for wider pills. */
-const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 60, slimLeft: 7.4, top: 6.1, lowTop: 3.75, flatTop: 2.4 };
-/** In the units of a card size's cost. Without a lane, a client is only a name tag on its entry node. */
-const LANE_COSTS = { left: 0, top: 0.25, slimLeft: 1.5, flatTop: 1.7, none: 4 };
+/** In the units of a card size's cost. Without a strip, a client is drawn only if its node has free room beside it. */
+const STRIP_COSTS = { both: 0, top: 0.3, none: 4 };
+/** How many cards stand side by side on an oval of up to so many nodes, with the room between them. */
+const COLUMNS = [
+  { nodes: 2, columns: 2.15 },
+  { nodes: 4, columns: 2.6 },
+  { nodes: 6, columns: 3.05 },
+  { nodes: 8, columns: 3.6 },
+  { nodes: Number.POSITIVE_INFINITY, columns: 4.6 },
+];
+/** A few cards keep these shares of the area between them, for the messages' labels. */
+const ROOMY_GAP = { width: 0.06, height: 0.045 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 24;
-const LINE_CLEARANCE_SHARE = 0.24;
 const LOW_AREA_EM = 18;
+/** In units of a dock's font size. */
+const MIN_PANEL_EM = 8;
+/** A panel that needs an oval gets this many times as much of the spare room as one with a row. */
+const OVAL_WEIGHT = { x: 2, y: 12 };
 
 /** Tries ever smaller cards, and then ever smaller tiles. Always succeeds. */
 export function layoutNetwork(given: NetworkRequest): NetworkLayout {
@@ -74,10 +78,9 @@ export function layoutNetwork(given: NetworkRequest): NetworkLayout {
   const { area, nodes, groups } = request;
   const homes = homesOf(nodes, area);
   const variants = variantsFor(request, groups.length);
-  const withLanes = variants.filter(({ lane }) => lane !== 'none' || !request.hasLanes);
   const tiles = tileSizes(nodes, request.fontPx, !request.isCompact);
 
-  for (const option of [...cardOptions(request, variants), ...tileOptions(tiles, withLanes)]) {
+  for (const option of [...cardOptions(request, variants), ...tileOptions(tiles, variants)]) {
     const layout = arrange(request, { ...option, homes });
     if (layout !== undefined) return layout;
   }
@@ -88,23 +91,27 @@ export function layoutNetwork(given: NetworkRequest): NetworkLayout {
 }
 
 function cardOptions(request: NetworkRequest, variants: readonly Variant[]): readonly Option[] {
-  const { nodes, isCompact, isPartition, hasLanes } = request;
+  const { area, nodes, groups, isCompact, isPartition, hasDocks } = request;
   if (isCompact || nodes.length > MAX_NODES_WITH_LINKS) return [];
 
-  // Many nodes lose their cards before the clients lose their room.
-  const maxLaneCost = hasLanes && nodes.length > MAX_NODES_WITH_EQUAL_CARDS ? LANE_COSTS.top : LANE_COSTS.none;
   // A partition must not make the cards grow.
-  const usual = isPartition && hasLanes ? layoutNetwork({ ...request, groups: [], isPartition: false }) : undefined;
+  const usual = isPartition && hasDocks ? layoutNetwork({ ...request, groups: [], isPartition: false }) : undefined;
   if (usual?.tile !== undefined) return [];
 
-  return (request.sizes ?? cardSizes(request))
+  const isFew = nodes.length <= MAX_NODES_WITH_EQUAL_CARDS;
+  const { columns = 1 } = COLUMNS.find((each) => nodes.length <= each.nodes) ?? {};
+  const roomy = { width: ROOMY_GAP.width * area.width, height: ROOMY_GAP.height * area.height };
+  const sizes = request.sizes ?? cardSizes(request, area.width / columns, isFew && !groups.length ? roomy : undefined);
+
+  // Many nodes lose their cards before the clients lose their room.
+  const allowed = variants.filter(({ strips }) => isFew || !hasDocks || strips !== 'none');
+  return sizes
     .filter(({ size }) => size.width <= (usual?.card ?? size).width)
-    .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, size, cost: cost + variant.cost })))
-    .filter(({ lane }) => LANE_COSTS[lane] <= maxLaneCost)
+    .flatMap(({ size, cost }) => allowed.map((variant) => ({ ...variant, size, cost: cost + variant.cost })))
     .sort((a, b) => a.cost - b.cost);
 }
 
-/** Each step to a smaller tile has a cost, and a tile without a name has more than any lane. */
+/** Each step to a smaller tile has a cost, and a tile without a name has more than a missing strip. */
 const TILE_COSTS = { step: 0.45, nameless: 5 };
 
 const tileOptions = (tiles: readonly CardSize[], variants: readonly Variant[]): readonly Option[] =>
@@ -114,36 +121,6 @@ const tileOptions = (tiles: readonly CardSize[], variants: readonly Variant[]): 
       return variants.map((variant) => ({ ...variant, size, cost: cost + variant.cost }));
     })
     .sort((a, b) => a.cost - b.cost);
-
-/** The free space around a tall slot: at least, and enough to show the link to the card below. */
-const TALL_SLOT_GAP_EM = { least: 0.3, link: 2.2 };
-
-/** Finds room for a second line: below a card if possible, and otherwise by raising the card. */
-export function withTallSlots(layout: NetworkLayout, area: Box): NetworkLayout {
-  const { card, slots, panels, lanes = [] } = layout;
-  if (card?.lines !== 1) return layout;
-
-  const height = cardHeight(2, card.fontPx);
-  const gap = TALL_SLOT_GAP_EM.least * card.fontPx;
-  const strips = [...panels.map(({ heading }) => heading), ...lanes].map((box) => insetBox(box, 1, gap));
-  const tallSlots = new Map<NodeId, Box>();
-  const lowestFirst = [...slots].sort(([, a], [, b]) => b.y - a.y);
-
-  for (const [node, slot] of lowestFirst) {
-    const bounds = panels.find(({ group }) => group.nodes.includes(node))?.box ?? area;
-    const others = [...new Map([...slots, ...tallSlots]).values(), ...strips];
-    const column = others.filter((box) => box !== slot && boxesOverlap(box, { ...slot, y: box.y }));
-    const above = column.filter(({ y }) => y < slot.y).map((box) => box.y + box.height);
-    const below = column.filter(({ y }) => y > slot.y).map(({ y }) => y);
-
-    const highest = Math.min(slot.y, Math.max(area.y - 2 * gap, bounds.y, ...above) + gap);
-    const lowest = Math.min(slot.y, Math.min(bounds.y + bounds.height, ...below) - gap - height);
-    const nextCard = Math.min(...column.filter((box) => box.y > slot.y && !strips.includes(box)).map(({ y }) => y));
-    const y = Math.max(nextCard - TALL_SLOT_GAP_EM.link * card.fontPx - height, slot.y + slot.height - height);
-    if (highest <= lowest) tallSlots.set(node, { ...slot, y: clamp(y, highest, lowest), height });
-  }
-  return { ...layout, tallSlots };
-}
 
 /** Roughly where each node stands while there are no groups. */
 const homesOf = (nodes: readonly NodeId[], area: Box): ReadonlyMap<NodeId, Point> =>
@@ -158,13 +135,13 @@ const homesOf = (nodes: readonly NodeId[], area: Box): ReadonlyMap<NodeId, Point
 interface Variant extends Pick<NetworkLayout, 'axis'> {
   /** In a row, a link can be hidden behind the nodes between its ends. */
   readonly mayUseRows: boolean;
-  readonly lane: keyof typeof LANE_COSTS;
+  readonly strips: keyof typeof STRIP_COSTS;
   /** In the units of a card size's cost. */
   readonly cost: number;
 }
 
 /** Panels are best above each other. Two nodes stay side by side. */
-function variantsFor({ nodes, hasLanes }: NetworkRequest, groupCount: number): readonly Variant[] {
+function variantsFor({ nodes, hasDocks }: NetworkRequest, groupCount: number): readonly Variant[] {
   const [best, other] = nodes.length === 2 ? (['x', 'y'] as const) : (['y', 'x'] as const);
   const along = (axis: 'x' | 'y', cost: number) => [
     { axis, mayUseRows: false, cost },
@@ -172,31 +149,24 @@ function variantsFor({ nodes, hasLanes }: NetworkRequest, groupCount: number): r
   ];
 
   const variants = [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
-  const edges = [...(nodes.length === 2 ? [] : (['left', 'slimLeft'] as const)), 'top', 'flatTop', 'none'] as const;
-  return (hasLanes ? edges : (['none'] as const)).flatMap((lane) =>
-    variants.map((variant) => ({ ...variant, lane, cost: variant.cost + LANE_COSTS[lane] })),
+  return (hasDocks ? (['both', 'top', 'none'] as const) : (['none'] as const)).flatMap((strips) =>
+    variants.map((variant) => ({ ...variant, strips, cost: variant.cost + STRIP_COSTS[strips] })),
   );
 }
 
-/** Returns the room that a lane takes at the left and at the top. */
-function laneSize({ area, fontPx }: NetworkRequest, { lane, size }: Attempt) {
-  const leftEm = area.width >= LANE_EM.roomyArea * pillFontPx(fontPx) ? LANE_EM.roomyLeft : LANE_EM.left;
-  const topEm = area.height < LOW_AREA_EM * fontPx ? LANE_EM.lowTop : LANE_EM.top;
-  const [left = 0, top = 0] = {
-    left: [leftEm, 0],
-    slimLeft: [LANE_EM.slimLeft, 0],
-    top: [0, topEm],
-    flatTop: [0, LANE_EM.flatTop],
-    none: [],
-  }[lane].map((em) => em * pillFontPx(size.lines > 0 ? size.fontPx : fontPx));
-  return { left, top };
+/** Returns the height of the strips above and below the nodes. Panels above each other have one strip each. */
+function stripsOf({ fontPx, groups }: NetworkRequest, { strips, size, axis }: Attempt, panel = 0) {
+  const height =
+    strips === 'none' ? 0 : (DOCK_EM.height + DOCK_EM.plug) * dockFontPx(size.lines > 0 ? size.fontPx : fontPx) + 1;
+  if (groups.length > 0 && axis === 'y') return panel === 0 ? { top: height, bottom: 0 } : { top: 0, bottom: height };
+  return { top: height, bottom: strips === 'both' ? height : 0 };
 }
 
-function splitOffLane(area: Box, { left, top }: ReturnType<typeof laneSize>) {
-  const content = { x: area.x + left, y: area.y + top, width: area.width - left, height: area.height - top };
-  const lane: Lane = left > 0 ? { ...area, width: left, edge: 'left' } : { ...area, height: top, edge: 'top' };
-  return { content, lanes: left + top > 0 ? [lane] : [] };
-}
+const betweenStrips = (area: Box, { top, bottom }: ReturnType<typeof stripsOf>): Box => ({
+  ...area,
+  y: area.y + top,
+  height: area.height - top - bottom,
+});
 
 function paddingOf({ area, fontPx }: NetworkRequest): number {
   const isTight = Math.min(area.width, area.height) < TIGHT_AREA_EM * fontPx;
@@ -215,10 +185,8 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
   const { area, nodes, groups } = request;
   const [card, tile] = attempt.size.lines > 0 ? [attempt.size, undefined] : [undefined, attempt.size];
   if (groups.length === 0) {
-    const padding = attempt.lane === 'left' ? paddingOf(request) : 0;
-    const { content, lanes } = splitOffLane(insetBox(area, padding, padding), laneSize(request, attempt));
-    const slots = placeUngrouped(nodes, content, attempt);
-    return slots && { slots: new Map(slots), card, tile, lanes, panels: [], axis: 'y' };
+    const slots = placeUngrouped(nodes, betweenStrips(area, stripsOf(request, attempt)), attempt);
+    return slots && { slots: new Map(slots), card, tile, panels: [], axis: 'y' };
   }
 
   const panels = divide(request, attempt);
@@ -226,19 +194,19 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
   if (panels === undefined || placed === undefined || placed.includes(undefined)) return undefined;
 
   const slots = new Map(placed.flatMap((each) => each ?? []));
-  return { slots, card, tile, panels, lanes: panels.flatMap(({ lanes }) => lanes), axis: attempt.axis };
+  return { slots, card, tile, panels, axis: attempt.axis };
 }
 
 /** Gives each group the room that it needs and a share of the rest. */
 function divide(request: NetworkRequest, attempt: Attempt) {
   const { area, groups, fontPx, isCompact, isPartition, headroom = 0 } = request;
   const { axis, size, mayUseRows } = attempt;
-  const lane = laneSize(request, attempt);
+  const { top, bottom } = stripsOf(request, attempt);
   const gap = PANEL_EM.gap * fontPx;
   const padding = paddingOf(request);
   const heading = isCompact ? 0 : PANEL_EM.heading * fontPx;
   const strip = Math.max(heading, padding);
-  const frame = { width: 2 * padding + lane.left, height: strip + padding + lane.top };
+  const frame = { width: 2 * padding, height: strip + padding + top + bottom };
 
   const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
   // Side by side in a low area, each panel needs only the width of its columns.
@@ -249,18 +217,18 @@ function divide(request: NetworkRequest, attempt: Attempt) {
     const rows = Math.floor((area.height - frame.height + size.gap.height) / (size.height + size.gap.height));
     return Math.ceil(length / Math.max(0, rows)) * (size.width + size.gap.width) - size.gap.width + frame.width;
   };
-  // Even beside one small tile, a lane has room for a pill.
-  const pillEm = attempt.lane === 'none' ? 0 : pillFontPx(size.lines > 0 ? size.fontPx : fontPx);
-  const heightOf = ({ length }: readonly NodeId[]) =>
-    Math.max(rowsHeight(length, area.width - frame.width, size), LANE_EM.flatTop * pillEm - lane.top);
+  // Even a panel with one small tile has room for a dock.
+  const leastWidth = top === 0 ? 0 : MIN_PANEL_EM * dockFontPx(size.lines > 0 ? size.fontPx : fontPx);
   const needs = groups.map(({ nodes }) =>
-    axis === 'y' ? frame.height + heightOf(nodes) : Math.max(widthOf(nodes), LANE_EM.slimLeft * pillEm),
+    axis === 'y'
+      ? frame.height + rowsHeight(nodes.length, area.width - frame.width, size)
+      : Math.max(widthOf(nodes), leastWidth),
   );
   const spare = needs.reduce((left, need) => left - need, room);
   if (!(spare >= 0)) return undefined;
 
   // Three or more nodes need room to stand out of line.
-  const weightOf = ({ nodes }: NodeGroup) => (nodes.length > 2 ? 2 : 1);
+  const weightOf = ({ nodes }: NodeGroup) => (nodes.length <= 2 ? 1 : axis === 'y' ? OVAL_WEIGHT.y : OVAL_WEIGHT.x);
   const weights = groups.reduce((sum, group) => sum + weightOf(group), 0);
   let start = area[axis];
   return groups.map((group, i) => {
@@ -270,16 +238,13 @@ function divide(request: NetworkRequest, attempt: Attempt) {
 
     const isAtTop = axis === 'x' || i === 0;
     const hasFooter = isPartition && isAtTop;
-    // A side with room to spare keeps its nodes away from the line, where messages are lost.
-    const slack = (extent - (needs[i] ?? 0)) * LINE_CLEARANCE_SHARE;
-    const clearance = isPartition && !isAtTop && group.nodes.length > 2 ? slack : 0;
-    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip + clearance);
-    const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding - clearance };
+    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip);
+    const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding };
     return {
       group,
       box: hasFooter ? { ...box, y: box.y - headroom, height: box.height + headroom } : box,
       heading: { ...inner, y: hasFooter ? box.y + box.height - strip : box.y, height: heading },
-      ...splitOffLane(inner, lane),
+      content: betweenStrips(inner, stripsOf(request, attempt, i)),
     };
   });
 }

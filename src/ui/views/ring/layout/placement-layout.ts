@@ -9,6 +9,8 @@ import type { NetworkLayout } from './network-layout';
 
 /** The room inside the band for the keys' dots, in px. */
 const DOTS_PX = 15;
+/** All cards together are about this many radii wide. */
+const WIDTH_PER_RADIUS = 3.4;
 /** The least angles between neighbours to try, as shares of an even spacing. */
 const SPACINGS = [0, 0.4, 0.55, 0.7, 0.85, 0.97];
 
@@ -20,7 +22,8 @@ export function layoutInsideRing(
   isCompact: boolean,
 ): NetworkLayout | undefined {
   const nodes = [...angles.keys()];
-  const sizes = isCompact ? tileSizes(nodes, style.fontPx) : cardSizes(style).map(({ size }) => size);
+  const widthPx = (WIDTH_PER_RADIUS * ring.inner) / (nodes.length + 0.5);
+  const sizes = isCompact ? tileSizes(nodes, style.fontPx) : cardSizes(style, widthPx).map(({ size }) => size);
 
   for (const size of sizes)
     for (const spacing of SPACINGS) {

@@ -32,16 +32,19 @@ const TIGHT_EM = { ...EM, line: 1.6, padding: 0.25, minWidth: 12.5, link: { widt
 const NARROW_EM = { ...TIGHT_EM, line: 1.85, minWidth: 9.4 };
 const COMPACT_EM = { ...EM, line: 1.35, padding: 0.25, minWidth: 5, link: { width: 3.4, height: 2 } };
 const MAX_PANEL_FONT_PX = 20;
+/** The cards of one panel take this share of the area's width. */
+const CARDS_SHARE = 0.37;
+const MAX_CARDS_IN_COLUMN = 3;
 
 /** Tries ever smaller cards, and then tiles, the smaller of them also in tight panels. Undefined if not even dots fit. */
 export function layoutRegions(request: NetworkRequest): NetworkLayout | undefined {
   // Panels above each other need the height for their links, so their cards have one line.
   const maxLines = request.groups.length > 2 ? 1 : Number.POSITIVE_INFINITY;
-  const cards = request.isCompact
-    ? []
-    : cardSizes(request).filter(({ size }) => size.gap.width < size.fontPx && size.lines <= maxLines);
-  const sizes = [...cards.map(({ size }) => size), ...tileSizes(request.nodes, request.fontPx)];
   const largest = Math.max(...request.groups.map(({ nodes }) => nodes.length));
+  const columns = request.groups.length === 2 && largest <= MAX_CARDS_IN_COLUMN ? 1 : 2;
+  const widthPx = (CARDS_SHARE * request.area.width) / columns;
+  const cards = request.isCompact ? [] : cardSizes(request, widthPx).filter(({ size }) => size.lines <= maxLines);
+  const sizes = [...cards.map(({ size }) => size), ...tileSizes(request.nodes, request.fontPx)];
 
   const arrangements = ARRANGEMENTS.filter(({ xs }) => xs.length === request.groups.length);
   const spacings = request.isCompact ? [COMPACT_EM] : [EM, TIGHT_EM, NARROW_EM];

@@ -58,12 +58,12 @@ it.each([
       area: stage.network,
       nodes,
       groups: sides,
-      hasLanes: true,
+      hasDocks: true,
       isPartition: cut > 0,
       isCompact: false,
     });
 
     expect(network.card).toBeDefined();
-    expect(layoutProblems(size, [...network.slots.values(), ...(network.lanes ?? [])])).toEqual([]);
+    expect(layoutProblems(size, [...network.slots.values()])).toEqual([]);
   }
 });

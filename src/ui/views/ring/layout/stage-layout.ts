@@ -12,7 +12,9 @@ export interface StageLayout extends CardStyle {
   /** How far the panels of a partition extend above `network`, behind the toolbar. */
   readonly headroom?: number;
   readonly hasClients: boolean;
-  /** The room for clients outside `network`. Without any, the network keeps a lane free for them. */
+  /** Whether the clients can dock beside a ring above the network, so that it needs no strips for them. */
+  readonly isBelowRing?: boolean;
+  /** The places of a lesson's context cards. */
   readonly clientSlots: readonly Box[];
   /** The areas of the page's notices and of the toolbar. */
   readonly corners: readonly Box[];
@@ -55,7 +57,7 @@ const MIN_OVAL_PX = 160;
 const SHRINK_BUTTON_PX = 42;
 /** In a smaller picture, such as on a phone held sideways, the cards fill the bottom row. In px. */
 const CRAMPED = { width: 600, height: 280 };
-const CLIENT_SLOT = { widthEm: 11, pairWidthEm: 19.5, lines: 2, shareBesideRing: 0.36 };
+const CLIENT_SLOT = { widthEm: 19.5, lines: 2 };
 
 /** Whether the toolbar's buttons are small. */
 export const isNarrowStage = ({ width }: Size, textScale: number): boolean => width < 620 * textScale;
@@ -116,18 +118,16 @@ function layoutCompact(request: StageRequest) {
   return { network, ring: layoutRing(request, ring === 'none' ? undefined : network, 0) };
 }
 
-/** The ring is left of the network, or has the nodes inside it and the clients at its left. */
+/** The ring is left of the network, or has the nodes inside it. */
 function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: readonly Box[]) {
   const labelsPx = ringLabelsPx(fontPx);
 
   if (request.ring === 'around') {
     const centre = { x: request.width / 2, y: request.height / 2 };
-    const slot = { ...area, width: CLIENT_SLOT.widthEm * fontPx, height: cardHeight(CLIENT_SLOT.lines, fontPx) };
-    const clientSlots = [slot, { ...slot, y: area.y + area.height - slot.height }];
-    const reach = [...corners, ...clientSlots].map((box) => distanceToBox(box, centre) + labelsPx / 2);
+    const reach = corners.map((box) => distanceToBox(box, centre) + labelsPx / 2);
     const side = Math.min(request.height, 2 * Math.min(...reach));
     const square = boxAround(centre, side, side);
-    return { clientSlots, network: square, ring: layoutRing(request, square, labelsPx) };
+    return { network: square, ring: layoutRing(request, square, labelsPx) };
   }
 
   const share = request.hasJoin ? LARGE_RING_SHARE.join : LARGE_RING_SHARE.plain;
@@ -137,33 +137,28 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
   return { network, ring: layoutRing(request, square, labelsPx) };
 }
 
-/** The ring is above the network, or has the nodes inside it and the clients above. */
+/** The ring is above the network, or has the nodes inside it. */
 function stacked(request: StageRequest, area: Box, fontPx: number) {
   const labelsPx = ringLabelsPx(clientFontPx(area, fontPx));
-  if (request.ring === 'around') {
-    const parts = belowClients(request, area, fontPx);
-    return { ...parts, ring: layoutRing(request, parts.network, labelsPx) };
-  }
+  if (request.ring === 'around') return { network: area, ring: layoutRing(request, area, labelsPx) };
 
   const row = { ...area, height: largeRingHeight(area) };
-  const slotWidth = Math.min(CLIENT_SLOT.shareBesideRing * area.width, CLIENT_SLOT.widthEm * fontPx);
-  const taken = request.hasClients ? slotWidth : 0;
   return {
-    clientSlots: request.hasClients ? [{ ...row, width: slotWidth }] : [],
+    isBelowRing: true,
     network: { ...area, y: area.y + row.height, height: area.height - row.height },
-    ring: layoutRing(request, { ...row, x: row.x + taken, width: row.width - taken }, labelsPx),
+    ring: layoutRing(request, row, labelsPx),
   };
 }
 
 /** The font size at which two clients' cards fit side by side. */
 export const clientFontPx = ({ width }: Size, fontPx: number): number => clamp(width / 30, FONT_PX.least, fontPx);
 
-function belowClients({ hasClients, isPair }: StageRequest, area: Box, stageFontPx: number) {
+function belowClients({ hasClients }: StageRequest, area: Box, stageFontPx: number) {
   if (!hasClients) return { network: area };
 
   const fontPx = clientFontPx(area, stageFontPx);
-  const height = cardHeight(isPair ? CLIENT_SLOT.lines : 1, fontPx);
-  const width = Math.min((area.width - fontPx / 2) / 2, CLIENT_SLOT.pairWidthEm * fontPx);
+  const height = cardHeight(CLIENT_SLOT.lines, fontPx);
+  const width = Math.min((area.width - fontPx / 2) / 2, CLIENT_SLOT.widthEm * fontPx);
   const taken = height + clamp(0.06 * area.height, fontPx, 2 * fontPx);
   return {
     clientSlots: [area.x, area.x + area.width - width].map((x) => ({ x, y: area.y, width, height })),

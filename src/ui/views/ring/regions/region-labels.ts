@@ -1,4 +1,6 @@
 // Where the labels of the links between regions stand. The links draw them, and the messages keep clear of them.
+import { offeredIn } from '../../../../trace/traffic/outcomes';
+import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
 import { type Box, boxAround, centreOf, labelPlacer } from '../geometry/label-placement';
 import { distanceToSegment } from '../geometry/link-hits';
 import { linkSegment, type Segment } from '../geometry/message-paths';
@@ -81,4 +83,11 @@ export function regionTextBoxes(panels: readonly Panel[]): readonly Box[] {
     ...panels.flatMap(({ heading, region }) => (region ? [heading, region.footer] : [])),
     ...panelLinks(panels).map(({ labelAt }) => boxAround(labelAt, SIZE_EM.width * fontPx, SIZE_EM.height * fontPx)),
   ];
+}
+
+/** Returns what a region's clients have seen in the current period of traffic, if there is any. */
+export function trafficOf({ traffic }: ClusterView, dc: string | undefined): TrafficTotals | undefined {
+  const period = traffic.periods.at(-1);
+  const totals = dc === undefined || period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
+  return totals !== undefined && offeredIn(totals.counts) > 0 ? totals : undefined;
 }

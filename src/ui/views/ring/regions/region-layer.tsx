@@ -1,17 +1,18 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
 import { useMemo } from 'react';
+import type { NodeId } from '../../../../base/ids';
 import { countLackedKeys } from '../../../../trace/facts/datacenters';
 import type { LayerProps } from '../cards/use-network';
-import type { ClientAnnotation } from '../scene/annotations';
 import { panelLinks } from './region-labels';
 import { RegionLink } from './region-link';
 import { RegionPanel } from './region-panel';
 
 interface RegionLayerProps extends LayerProps {
-  readonly clients: readonly ClientAnnotation[];
+  /** The clients that are drawn, each with its node. */
+  readonly docks: readonly { readonly node: NodeId }[];
 }
 
-export function RegionLayer({ frame, scene, network, view, clients }: RegionLayerProps) {
+export function RegionLayer({ frame, scene, network, view, docks }: RegionLayerProps) {
   const { panels } = network;
   const links = useMemo(() => panelLinks(panels), [panels]);
   const hasControls = scene.controls !== 'none';
@@ -32,10 +33,7 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
           key={panel.group.name}
           {...{ panel, view, hasControls, keyName, hasTiles }}
           lackedKeys={lacked.get(panel.group.name) ?? 0}
-          client={clients
-            .filter(({ node }) => panel.group.nodes.includes(node))
-            .toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent))
-            .at(-1)}
+          hasDock={docks.some(({ node }) => panel.group.nodes.includes(node))}
         />
       ))}
     </section>

@@ -1,6 +1,5 @@
 // A region's name, state and switches, and below its nodes what its clients see.
 import { Cable, Play, Power, Unplug } from 'lucide-react';
-import { useShallow } from 'zustand/react/shallow';
 import { countOf } from '../../../../base/text/count-of';
 import { directionBetween, hasLiveNode, isFullyCut } from '../../../../trace/facts/datacenters';
 import { latencyText } from '../../../../trace/story/statements/traffic-text';
@@ -8,17 +7,16 @@ import { offeredIn } from '../../../../trace/traffic/outcomes';
 import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { durationText } from '../../../format/numbers';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useAllows, useShows } from '../../../session/use-screen';
-import { activateClient, addClient, changeForm, regionOfClient, viaRegion } from '../../../state/clients';
+import { addClient } from '../../../state/clients';
+import { plugClient, regionOfClient } from '../../../state/plugs';
 import { useUiStore } from '../../../state/ui-store';
 import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm, textEm } from '../cards/card-text';
 import { ValueChip } from '../cards/value-chip';
-import { TONE_COLOURS } from '../clients/client-frame';
 import type { Panel } from '../layout/network-layout';
-import { type ClientAnnotation, describeClient } from '../scene/annotations';
-import { type Chip, onlyName, onlyValue, versionChip } from '../scene/value-chips';
+import { versionChip } from '../scene/value-chips';
+import { trafficOf } from './region-labels';
 
 interface RegionPanelProps {
   readonly panel: Panel;
@@ -30,8 +28,8 @@ interface RegionPanelProps {
   readonly hasTiles: boolean;
   /** The number of keys to which the region lacks an acknowledged write. */
   readonly lackedKeys: number;
-  /** The last request of a client in this region. */
-  readonly client: ClientAnnotation | undefined;
+  /** Whether a client is drawn in its footer. */
+  readonly hasDock: boolean;
 }
 
 const SWITCH =
@@ -41,7 +39,7 @@ const MAX_VALUES = 2;
 /** The width of a heading's two switches and its gaps. */
 const SWITCHES_EM = 5.2;
 
-export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lackedKeys, client }: RegionPanelProps) {
+export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lackedKeys, hasDock }: RegionPanelProps) {
   const { config } = useLab();
   const { group, heading, region } = panel;
   if (region === undefined) return null;
@@ -67,8 +65,7 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
   );
   const tone = lacks.includes(note ?? '') ? 'font-semibold text-warn' : 'text-ink-2';
 
-  const period = view.traffic.periods.at(-1);
-  const traffic = period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
+  const traffic = trafficOf(view, dc);
 
   return (
     <section aria-label={`Region ${dc}`} data-region-panel={dc}>
@@ -92,19 +89,10 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
         {hasControls && !isSmall && <Switches {...{ dc, isUp, isCutOff }} />}
       </div>
       {!isSmall && (
-        <div
-          className="absolute flex flex-col justify-evenly border-t border-line px-[0.25em]"
-          style={boxStyle(footer, fontPx)}
-        >
+        <div className="absolute flex flex-col border-t border-line px-[0.25em]" style={boxStyle(footer, fontPx)}>
           {hasTiles && keyName !== undefined && <Values {...{ view, panel }} name={keyName} />}
-          {traffic !== undefined && offeredIn(traffic.counts) > 0 && !client?.isCurrent ? (
-            <Figures totals={traffic} />
-          ) : (
-            <Clients
-              {...{ dc, view, client, hasControls }}
-              lineEm={footer.width / (fontPx * smallTextEm(fontPx)) - 1}
-            />
-          )}
+          {!hasDock && traffic !== undefined && <Figures totals={traffic} />}
+          {!hasDock && traffic === undefined && hasControls && <AddClient {...{ view, group }} />}
         </div>
       )}
     </section>
@@ -151,12 +139,12 @@ function Values({ view, panel, name }: { readonly view: ClusterView; readonly pa
   const versions = [...ids].flatMap((id) => key?.versions.get(id) ?? []);
 
   return (
-    <div className={LINE}>
+    <div className={LINE} style={{ height: panel.heading.height }}>
       {versions
         .slice(-MAX_VALUES)
         .map((version) => versionChip(view, name, version))
-        .map((chip, _, { length }) => (
-          <ValueChip key={chip.name} chip={length > 1 ? shortest(chip) : chip} className="flex-auto" />
+        .map((chip) => (
+          <ValueChip key={chip.name} chip={chip} className="flex-auto" />
         ))}
       {versions.length > MAX_VALUES && <span className={SMALL_TEXT}>+{versions.length - MAX_VALUES}</span>}
     </div>
@@ -169,7 +157,7 @@ function Figures({ totals }: { readonly totals: TrafficTotals }) {
   const unserved = failed + unanswered;
 
   return (
-    <div data-figures="" className={`${LINE} flex-wrap justify-between ${SMALL_TEXT} text-ink-2 tabular-nums`}>
+    <div data-figures="" className={`${LINE} my-auto flex-wrap justify-between ${SMALL_TEXT} text-ink-2 tabular-nums`}>
       <b title="The median latency of successful requests" className="font-semibold text-ink">
         {latencyText(totals, 0.5) ?? '–'}
       </b>{' '}
@@ -181,94 +169,24 @@ function Figures({ totals }: { readonly totals: TrafficTotals }) {
   );
 }
 
-function Clients({
-  dc,
-  view,
-  client,
-  hasControls,
-  lineEm,
-}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles' | 'lackedKeys'> & {
-  readonly dc: string;
-  readonly lineEm: number;
-}) {
-  const residents = useUiStore(useShallow((ui) => ui.clients.filter((name) => regionOfClient(ui, name, view) === dc)));
-  const hasForm = useShows('requests') && hasControls;
-  const link = `pointer-events-auto min-h-0! min-w-0! truncate font-semibold text-accent ${SMALL_TEXT}`;
+function AddClient({ view, group }: { readonly view: ClusterView; readonly group: Panel['group'] }) {
+  const lab = useLab();
+  const hasClient = useUiStore((ui) => ui.clients.some((name) => regionOfClient(ui, name, view) === group.name));
+  const [node] = group.nodes;
+  if (!useShows('requests') || hasClient || node === undefined) return null;
 
-  const addResident = () => {
+  const add = () => {
     const name = addClient();
-    if (name !== undefined) changeForm(name, (form) => ({ ...form, via: viaRegion(dc) }));
+    if (name !== undefined) plugClient(lab, name, node);
   };
-
-  if (client !== undefined) return <LastRequest {...{ client, view, lineEm }} />;
-  if (!hasForm) return null;
   return (
-    <div data-controls="" className={`${LINE} flex!`}>
-      {residents.map((name) => (
-        <button
-          translate="no"
-          key={name}
-          type="button"
-          title={`Send requests as ${name}`}
-          className={link}
-          onClick={() => activateClient(name)}
-        >
-          {name}
-        </button>
-      ))}
-      {residents.length === 0 && (
-        <button type="button" className={link} onClick={addResident}>
-          Add a client here
-        </button>
-      )}
-    </div>
-  );
-}
-
-/** A longer value that shares its line gives way to its version's name. */
-const MAX_SHARING_CHARACTERS = 8;
-
-const shortest = (chip: Chip): Chip =>
-  chip.short.text.length > MAX_SHARING_CHARACTERS ? onlyName(chip) : onlyValue(chip);
-
-interface LastRequestProps {
-  readonly client: ClientAnnotation;
-  readonly view: ClusterView;
-  /** The width of a line. A number that does not fit is left out, never cut. */
-  readonly lineEm: number;
-}
-
-function LastRequest({ client, view, lineEm }: LastRequestProps) {
-  const { id, name, node, response, tone, written, returned, quorum } = client;
-  const { op, startedAt = 0, answeredAt, outcome } = view.requests.recent.get(id) ?? {};
-  const chips = returned?.chips ?? (written ? [written] : []);
-  const took = answeredAt === undefined ? '' : ` in ${durationText((answeredAt - startedAt) / 1000)}`;
-  const count = outcome === 'unknown' && quorum ? ` · ${quorum.nodes.length} of ${quorum.needed}` : '';
-  const result = returned === undefined ? response + count : returned.leadIns.at(-1)?.replace(':', '') || 'ok';
-  const description = describeClient(client);
-
-  return (
-    <div
-      data-ring-client={name}
-      data-via={node}
-      data-part="request"
-      role="img"
-      aria-label={took === '' ? description : `${description} Answered${took}.`}
-      title={description}
-      className={`${LINE} flex-wrap ${SMALL_TEXT}`}
+    <button
+      type="button"
+      data-controls=""
+      className={`pointer-events-auto my-auto min-h-0! min-w-0! self-start truncate font-semibold text-accent ${SMALL_TEXT}`}
+      onClick={add}
     >
-      <span className="flex min-w-0 items-center gap-x-[0.35em]">
-        <b translate="no" className="max-w-[5.5em] shrink-0 truncate text-accent">
-          {name}
-        </b>{' '}
-        <span className="text-ink-2">{op}</span>{' '}
-        {chips.map((chip) => (
-          <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={shortest(chip)} className="max-w-[8em]" />
-        ))}
-      </span>{' '}
-      <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>
-        {[result + took, result].find((text) => textEm(text) <= lineEm) ?? (returned ? result : response)}
-      </span>
-    </div>
+      Add a client here
+    </button>
   );
 }

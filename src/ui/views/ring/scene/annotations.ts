@@ -12,7 +12,8 @@ import { partitionStart } from '../../../../trace/facts/partition';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
-import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { durationText } from '../../../format/numbers';
+import { hasConflict, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { MAX_CLIENTS } from '../../../state/client-form';
 import { type SideSummary, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
@@ -34,8 +35,12 @@ export interface ClientAnnotation {
   readonly request: string;
   /** The value of a put. */
   readonly written?: Chip | undefined;
-  /** Whether a put's value has yet to be stored. */
-  readonly isSending: boolean;
+  /** Whether it received siblings that can be resolved. */
+  readonly hasConflict?: boolean;
+  /** Whether a get missed an acknowledged write. */
+  readonly isStale?: boolean;
+  /** How long it waited for its response. */
+  readonly took?: string | undefined;
   /** The values that a get returned. */
   readonly returned?: IntroducedValues;
   /** The other values that a write's response returned, or those that it replaced because an earlier one had. */
@@ -174,7 +179,6 @@ function stalledCards(
       response: `no response: ${via} is paused`,
       tone: 'warn',
       isCurrent: true,
-      isSending: false,
     } as const;
     cards.set(name, { id, op, key, name, node: via, request, ...waiting });
   }
@@ -246,7 +250,8 @@ function clientAnnotationOf(
     node,
     request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,
     written: op === 'put' ? putChip(view, request) : undefined,
-    isSending: op === 'put' && outcome === 'running' && request.counted.length === 0,
+    hasConflict: hasConflict(request),
+    took: answeredAt === undefined ? undefined : durationText((answeredAt - startedAt) / 1000),
     isCurrent,
     quorum: hasSlots ? slotsOf(request) : undefined,
   };
@@ -265,6 +270,7 @@ function clientAnnotationOf(
   return {
     ...client,
     tone,
+    isStale,
     response: `${leadIn} ${chipsText(chips)}`,
     returned: { chips, leadIns: [leadIn, prefix.trim()] },
   };
@@ -288,7 +294,7 @@ function responseText(request: RequestView, isPlain: boolean): string {
   return op === 'get' ? 'not found' : 'ok';
 }
 
-/** A client's card and arrow, in words. */
+/** A client's dock or card, in words. */
 export function describeClient(client: ClientAnnotation): string {
   const { name, node, request, written, response, quorum, returned, others } = client;
   const values = returned ?? others;

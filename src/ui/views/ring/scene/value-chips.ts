@@ -1,3 +1,4 @@
+import { versionId } from '../../../../trace/events/causality';
 import type { ShortText } from '../../../../trace/text/short-value';
 import { versionLabel } from '../../../../trace/text/version-label';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
@@ -6,6 +7,8 @@ import { versionColourIndex } from '../../../format/version-colours';
 export interface Chip {
   /** The version's name, such as `D2`, which stands before the value. */
   readonly name?: string | undefined;
+  /** The version's id, by which pointing at it finds it in the other pictures. */
+  readonly version?: string | undefined;
   readonly short: ShortText;
   /** Whether `short` is a version's whole value. */
   readonly isWhole?: boolean;
@@ -27,19 +30,23 @@ export const onlyName = <Value extends Chip>(chip: Value): Value =>
 
 type Version = Parameters<typeof versionLabel>[1];
 
-export function versionChip(view: ClusterView, key: string, version: Version, siblings?: readonly Version[]): Chip {
-  const { name, text, isWhole } = versionLabel(
-    view.versions.get(key),
-    version,
-    siblings?.map(({ value }) => value),
-  );
-  return { name, isWhole, short: plainText(text), colour: name === undefined ? undefined : versionColourIndex(name) };
+interface ChipOptions {
+  readonly siblings?: readonly Version[];
+  /** The room for its label, if that is more than in a caption. */
+  readonly characters?: number | undefined;
+}
+
+export function versionChip(view: ClusterView, key: string, version: Version, options: ChipOptions = {}): Chip {
+  const beside = options.siblings?.map(({ value }) => value);
+  const { name, text, isWhole } = versionLabel(view.versions.get(key), version, beside, options.characters);
+  const colour = name === undefined ? undefined : versionColourIndex(name);
+  return { name, version: version.dot && versionId(version.dot), isWhole, short: plainText(text), colour };
 }
 
 /** Returns a chip for each of one or two siblings, or one that counts them. */
 export function siblingChips(view: ClusterView, key: string, siblings: readonly Version[]): readonly Chip[] {
   if (siblings.length > MAX_LISTED_VERSIONS) return [neutralChip(`${siblings.length} siblings`)];
-  return siblings.map((sibling) => versionChip(view, key, sibling, siblings));
+  return siblings.map((sibling) => versionChip(view, key, sibling, { siblings }));
 }
 
 /** A merged value takes the place of the siblings. It is not a stored version, so it has no name or colour. */

@@ -1,26 +1,76 @@
-// A client's card in a lesson about versions: its request, the context that it sent or received, and what a get lacks.
+// The clients' cards in a lesson about versions: a request, the context that it sent or received, and what a get lacks.
+import { sort } from 'd3';
 import { itemsMissingFrom } from '../../../../trace/facts/item-changes';
 import { lostWrites } from '../../../../trace/facts/write-fate';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useHiddenParts } from '../../../session/use-screen';
 import { ClockCounters, countersText } from '../../common/clock-counters';
-import { SMALL_TEXT } from '../cards/card-text';
+import { Arrow } from '../../picture/picture';
+import { boxStyle, SMALL_TEXT } from '../cards/card-text';
+import type { LayerProps } from '../cards/use-network';
 import { ValueChip } from '../cards/value-chip';
-import type { ClientAnnotation } from '../scene/annotations';
+import { type Box, centreOf } from '../geometry/label-placement';
+import { clamp } from '../geometry/ring-geometry';
+import { clientFontPx } from '../layout/stage-layout';
+import { type ClientAnnotation, describeClient } from '../scene/annotations';
 import { onlyValue } from '../scene/value-chips';
-import { ClientFrame, type ClientFrameProps, TONE_COLOURS } from './client-frame';
+import { TONE_COLOURS } from './client-dock';
 
 /** A value this short stays whole when its siblings are truncated. */
 const SHORT_VALUE_LENGTH = 4;
-const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
+const CLIENT_LINE = 'flex h-[1.9em] shrink-0 items-center gap-[0.4em]';
 
-interface ContextCardProps extends Omit<ClientFrameProps, 'children'> {
-  readonly client: ClientAnnotation;
-  readonly view: ClusterView;
+interface ContextCardsProps extends Omit<LayerProps, 'scene'> {
+  readonly clients: readonly ClientAnnotation[];
 }
 
-export function ContextCard({ view, ...placed }: ContextCardProps) {
-  const { client } = placed;
+/** Each of two cards stands above its node, if their nodes differ. */
+export function ContextCards({ frame: { stage, layout }, network, view, clients }: ContextCardsProps) {
+  const fontPx = clientFontPx(stage.network, stage.fontPx);
+  const middleOf = ({ node }: ClientAnnotation) => network.points.get(node)?.x ?? 0;
+  const cards = sort(clients, middleOf, ({ name }) => name).flatMap((client, i) => {
+    const box = stage.clientSlots[clients.length === 1 && middleOf(client) > layout.width / 2 ? 1 : i];
+    return box === undefined ? [] : { client, box };
+  });
+
+  return (
+    <>
+      <svg aria-hidden width={layout.width} height={layout.height} className="pointer-events-none absolute inset-0">
+        {cards.map(({ client: { name, node, isCurrent }, box }) => {
+          const target = isCurrent ? network.boxes.get(node) : undefined;
+          if (target === undefined) return null;
+
+          const from = { x: centreOf(box).x, y: box.y + box.height };
+          const to = { x: clamp(from.x, target.x + fontPx, target.x + target.width - fontPx), y: target.y - 2 };
+          return (
+            <Arrow
+              key={name}
+              data-request-arrow={name}
+              data-part="request"
+              points={[from, to]}
+              colour="var(--accent)"
+              weight={0.8}
+            />
+          );
+        })}
+      </svg>
+      <ul aria-label="Clients" className="pointer-events-none absolute inset-0 z-1 empty:hidden">
+        {sort(cards, ({ client }) => client.name).map((card) => (
+          <ContextCard key={card.client.name} {...card} {...{ view, fontPx }} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+interface ContextCardProps {
+  readonly client: ClientAnnotation;
+  readonly view: ClusterView;
+  readonly box: Box;
+  readonly fontPx: number;
+}
+
+function ContextCard({ client, view, box, fontPx }: ContextCardProps) {
   const { written, returned } = client;
   const hidesClocks = useHiddenParts().includes('clock');
   const request = view.requests.recent.get(client.id);
@@ -48,7 +98,16 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
   ];
 
   return (
-    <ClientFrame {...placed} notes={notes}>
+    <li
+      data-client={client.name}
+      data-ring-client={client.name}
+      data-via={client.node}
+      data-part="request"
+      aria-current={client.isCurrent || undefined}
+      className={`pointer-events-auto absolute flex flex-col justify-center rounded-[1.25em] border px-[0.75em] leading-tight whitespace-nowrap ${client.isCurrent ? 'border-accent bg-accent-soft' : 'border-line-strong bg-panel'}`}
+      style={boxStyle(box, fontPx)}
+    >
+      <p role="img" aria-label={[describeClient(client), ...notes].join(' ')} className="sr-only" />
       <div aria-hidden className={CLIENT_LINE}>
         <b translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em]">
           {client.name}
@@ -60,7 +119,7 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
       </div>
       <div
         aria-hidden
-        className={`${CLIENT_LINE} ${showsContext ? '' : 'h-auto! min-h-[2.05em] flex-wrap gap-y-[0.15em]'}`}
+        className={`${CLIENT_LINE} ${showsContext ? '' : 'h-auto! min-h-[1.9em] flex-wrap gap-y-[0.15em]'}`}
       >
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
@@ -87,6 +146,6 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
           <ClockCounters {...context} />
         </div>
       )}
-    </ClientFrame>
+    </li>
   );
 }
