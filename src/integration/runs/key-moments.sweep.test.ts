@@ -102,12 +102,39 @@ it('narrates a user’s client that is called filler, and a get from all replica
   expect(texts.join('\n')).toMatch(/^filler puts .*\n.*succeeds.*\nphone asks for mug.*\n.*“10 €”/);
 });
 
-it('says each time that a node which is no replica forwards a put, however long the value', async () => {
+it('names both steps of a forwarded put in one caption, until that is routine', async () => {
   const texts = await textsOf(async (lab) => {
-    for (const value of ['pen', 'ink', 'cup', 'a b c d e f g h i j k l'])
+    for (const value of ['pen', 'a b c d e f g h i j k l', 'cup'])
       await lab.client('phone').put('cart:alice', value, { via: 'n2' });
   });
-  expect(texts.filter((text) => text.includes('n2 forwards it to n1'))).toHaveLength(4);
+  expect(texts).toEqual([
+    'n2 is no replica of cart:alice, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
+    expect.stringMatching(/acknowledge “pen” \(W=2\), so phone’s put succeeds/),
+    'n2 is no replica, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
+    expect.stringMatching(/acknowledge D2 \(W=2\), so phone’s put succeeds/),
+    expect.stringMatching(/^n2 forwards phone’s put cart:alice = “cup” to n1\. n1.* acknowledge it\.$/),
+  ]);
+});
+
+it('does not call a secondary that forwards a put no replica', async () => {
+  const texts = await textsOf((lab) => lab.client('phone').put('cart:alice', 'pen', { via: 'n3' }), {
+    replication: 'primary-secondary',
+  });
+  expect(texts[0]).toBe('n3 forwards phone’s put of cart:alice to n1, which stores it and sends it to n3 and n4.');
+});
+
+it('says why a forwarded cp write ends unknown', async () => {
+  const texts = await textsOf(
+    async (lab) => {
+      await lab.kill('n1');
+      await lab.client('phone').put('cart:alice', 'pen', { via: 'n2' });
+    },
+    { consistency: 'cp' },
+  );
+  expect(texts).toContain('n2 is no replica of cart:alice, so it forwards phone’s put to n1, which is down.');
+  expect(texts).toContain(
+    'phone’s put may or may not take effect: n1 did not confirm the forwarded write, and cp cannot safely retry.',
+  );
 });
 
 it('samples the gossip of every node in turn', async () => {

@@ -26,8 +26,10 @@ const MAX_LEAD_IN_US = 50_000;
 const EXPLANATIONS: Kinds = ['stale-read-explained', 'read-went-back', 'quorum-explained', 'merge-failed'];
 /** These follow a request's outcome even if it has had all its moments. */
 const CONSEQUENCES: Kinds = ['write-duplicated', 'conflict-accepted'];
-/** With one of these, a request has left the node that received it. */
-const DEPARTURES: Kinds = ['write-stored', 'read-sent', 'newest-sent', 'request-forwarded', 'request-queued'];
+/** With one of these, a request has left its coordinator. */
+const DEPARTURES: Kinds = ['write-stored', 'read-sent', 'newest-sent', 'request-queued'];
+/** With one of these, a forwarded write has not found its coordinator. */
+const FAILED_FORWARDS: Kinds = ['message-lost', 'coordinator-silent', 'replica-rejected'];
 /** The picture shows these steps, and the next moment says what came of them. */
 const SILENT: Kinds = [
   'write-acknowledged',
@@ -106,7 +108,8 @@ class Chooser {
     if (isOutcome(step)) moments.push(this.tellOutcome(step, steps));
     else if (moments.length === 0 && sent.statement.kind === 'request-sent') {
       if (this.isStillSending(request, steps, next)) return;
-      moments.push(this.tell('sent', [...new Set([sent, ...mostTelling(steps), ...creationIn(steps)])], step));
+      const parts = [sent, ...steps.filter(isForwarding), ...mostTelling(steps), ...creationIn(steps)];
+      moments.push(this.tell('sent', [...new Set(parts)], step));
     } else if (isAnswered) {
       const hasRoom = moments.length < MAX_PER_REQUEST;
       if (step.statement.kind === 'hint-stored' && hasRoom)
@@ -119,16 +122,21 @@ class Chooser {
     }
   }
 
-  /** A write leaves a moment after it was received, once the coordinator has stored it. Its first caption waits for that. */
+  /**
+   * A write leaves a moment after it was received, once the coordinator has stored it. Its first caption waits for
+   * that, also if the write is forwarded to another coordinator.
+   */
   private isStillSending(request: RequestId, steps: readonly Beat[], next: Beat | undefined): boolean {
-    const hasLeft = steps.some((step) => isOneOf(DEPARTURES, step));
+    const isForwarded = steps.some(isForwarding);
+    const hasLeft = steps.some((step) => isOneOf(DEPARTURES, step) || (isForwarded && isOneOf(FAILED_FORWARDS, step)));
     if (next === undefined) {
       const { op, outcome, minted } = this.requests.get(request) ?? {};
       return !hasLeft && op !== 'get' && outcome === 'running' && minted === undefined;
     }
 
     if (next.request !== request || next.topic !== 'request' || isOutcome(next)) return false;
-    return next.at === steps.at(-1)?.at || (!hasLeft && isOneOf(['write-replaces', 'write-stored'], next));
+    if (next.at === steps.at(-1)?.at) return true;
+    return !hasLeft && (isForwarded || isOneOf(['write-replaces', 'write-stored'], next));
   }
 
   private tellOutcome(outcome: Beat, steps: readonly Beat[]): KeyMoment {
@@ -177,7 +185,7 @@ class Chooser {
       text: form === 'step' ? shownAt.text : momentText(telling, statements),
       nodes: [...new Set([...together, ...parts].flatMap(({ nodes }) => nodes))],
       messages: together.flatMap(({ messages }) => messages),
-      leadInAt: form === 'sent' ? undefined : this.leadInOf(shownAt),
+      leadInAt: form === 'sent' ? forwardingLeadIn(parts, shownAt) : this.leadInOf(shownAt),
     };
     this.moments.push(moment);
     this.untold = [];
@@ -198,6 +206,11 @@ const isOvertaken = (step: Beat, next: Beat | undefined): boolean =>
   isOneOf(['memtable-flushed', 'compaction-started'], step) &&
   next?.at === step.at &&
   isOneOf(['compaction-started', 'compaction-ended'], next);
+
+const isForwarding = ({ statement }: Beat): boolean => statement.kind === 'request-forwarded';
+
+const forwardingLeadIn = (parts: readonly Beat[], { at }: Beat): LabTime | undefined =>
+  parts.find((step) => isForwarding(step) && step.at < at)?.at;
 
 const isSurprising = ({ statement }: Beat): boolean => involvesSiblings(statement);
 

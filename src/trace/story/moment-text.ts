@@ -15,6 +15,9 @@ export interface Telling {
   readonly isNewKey: boolean;
 }
 
+/** A forwarded write has one caption for two steps. Many of its words are the short names of nodes. */
+const MAX_FORWARDING_WORDS = 24;
+
 type Parts = readonly Statement[];
 
 const partOf = <Kind extends Statement['kind']>(parts: Parts, kind: Kind) =>
@@ -31,7 +34,8 @@ export function putValueIn(parts: Parts): string | undefined {
 /** If no wording of the form fits, the main step's own sentence is used. */
 export function momentText(telling: Telling, parts: Parts): string {
   const main = (telling.form === 'sent' ? parts[0] : parts.at(-1)) as Statement;
-  return firstThatFits([...FORMS[telling.form](parts, telling), ...wordingsOf(main)]);
+  const maxWords = partOf(parts, 'request-forwarded') && MAX_FORWARDING_WORDS;
+  return firstThatFits([...FORMS[telling.form](parts, telling), ...wordingsOf(main)], maxWords);
 }
 
 const FORMS: Readonly<Record<Telling['form'], (parts: Parts, telling: Telling) => readonly string[]>> = {
@@ -44,7 +48,8 @@ const FORMS: Readonly<Record<Telling['form'], (parts: Parts, telling: Telling) =
 };
 
 function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
-  const [sent, step, loss] = parts;
+  const forwarded = partOf(parts, 'request-forwarded');
+  const [sent, step, loss] = parts.filter((part) => part !== forwarded);
   if (sent?.kind !== 'request-sent' || sent.via === undefined || sent.wasStalled) return [];
 
   const { op, key, via } = sent;
@@ -52,23 +57,65 @@ function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
   const put = `puts ${isNewKey ? `${key.text} = ` : ''}${value}`;
   const action = `${clientText(sent.client)} ${{ put, get: `asks for ${key.text}`, delete: `deletes ${key.text}` }[op]}`;
   const through = `${action} through ${via}.`;
-  if (step === undefined) return [through];
 
-  if (step.kind === 'write-replaces') {
+  if (step?.kind === 'write-replaces') {
     const written = [isNewKey && key.text, value].filter(Boolean).join(' = ');
     const write = written === '' ? `its ${op}` : `its ${op} of ${written}`;
-    const writes = [`${write} through ${via}`, write, `its ${op}`];
+    const routed = forwarded
+      ? [write, `its ${op}`].map((each) => `${each}, forwarded to ${forwarded.to},`)
+      : [`${write} through ${via}`];
+    const writes = [...routed, write, `its ${op}`];
     return [...writes.flatMap((each) => replacementTexts(step, each)), through];
   }
+
+  if (forwarded !== undefined) return [...forwardedTexts(sent, forwarded, isNewKey, step, loss), through];
+  if (step === undefined) return [through];
 
   if (step.kind === 'write-stored' && loss?.kind === 'message-lost')
     return [`${action}. ${storesText(step)}, but cannot reach ${anyOf(loss.to)}.`, through];
   if (step.kind === 'read-sent' && op !== 'get')
     return [`${action}. ${step.node} first reads from ${nodesText(step.to)}.`, through];
 
-  // Without the forwarding, the caption would name another node than the picture's coordinator.
-  const actions = step.kind === 'request-forwarded' ? [action, `${clientText(sent.client)} sends a ${op}`] : [action];
+  // A long label gives way to what the node does.
+  const actions = [action, `${clientText(sent.client)} sends a ${op}${isNewKey ? ` of ${key.text}` : ''}`];
   return [...actions.flatMap((each) => sequelTexts(step).map((sequel) => `${each}. ${sequel}`)), through];
+}
+
+/** Names both steps of a forwarded write: what the entry node does, and `step`, which is what comes of it. */
+function forwardedTexts(
+  { client, op, key }: StatementOfKind<'request-sent'>,
+  { node, to, isNoReplica }: StatementOfKind<'request-forwarded'>,
+  isNewKey: boolean,
+  step: Statement | undefined,
+  loss: Statement | undefined,
+): readonly string[] {
+  const write = `${clientText(client)}’s ${op}`;
+  const ofKey = isNewKey ? ` of ${key.text}` : '';
+  const starts = [
+    ...(isNoReplica ? [`${node} is no replica${ofKey}, so it forwards ${write} to ${to}`] : []),
+    `${node} forwards ${write}${ofKey} to ${to}`,
+    `${node} forwards the ${op} to ${to}`,
+  ];
+
+  const endings = step === undefined ? ['.'] : forwardingResults(to, step, loss);
+  return [...endings, '.'].flatMap((ending) => starts.map((start) => start + ending));
+}
+
+/** Ends a sentence that has just named the `coordinator`. */
+function forwardingResults(coordinator: NodeId, step: Statement, loss: Statement | undefined): readonly string[] {
+  if (step.kind === 'write-stored' && step.node === coordinator && step.keeps === undefined && !step.isUncertain) {
+    const stores = `, which stores ${step.value.digest === undefined ? 'a tombstone' : 'it'}`;
+    if (loss?.kind === 'message-lost') return [`${stores} but cannot reach ${anyOf(loss.to)}.`];
+    return [step.to.length === 0 ? `${stores}.` : `${stores} and sends it to ${nodesText(step.to)}.`];
+  }
+
+  if (step.kind === 'read-sent' && step.node === coordinator)
+    return [`, which first reads from ${nodesText(step.to)}.`];
+  if (step.kind === 'message-lost' && step.type === 'CoordinateWrite' && step.to[0] === coordinator) {
+    if (step.because === 'cut') return [', which it cannot reach.'];
+    if (step.because === 'dead') return [', which is down.'];
+  }
+  return sequelTexts(step).map((sequel) => `. ${sequel}`);
 }
 
 /** Says what the client had seen, and so what its `write` replaces. */
@@ -106,8 +153,6 @@ function sequelTexts(step: Statement): readonly string[] {
 
     case 'read-sent':
       return [`${step.node} asks ${nodesText(step.to)} for ${agree(step.to, 'its value', 'their values')}.`];
-    case 'request-forwarded':
-      return [', to be its coordinator', ''].map((why) => `${step.node} forwards it to ${step.to}${why}.`);
     case 'node-skipped': {
       const { node, skipped } = step;
       return [...wordingsOf(step), `${node} believes that ${nodesText(skipped)} ${agree(skipped, 'is', 'are')} down.`];
@@ -119,10 +164,11 @@ function sequelTexts(step: Statement): readonly string[] {
   }
 }
 
-/** A routine request has no other caption, so its own sentence is needed to name a new key. */
+/** A routine request has no other caption, so its own sentence is needed to name a new key or its forwarding. */
 function outcomeTexts(parts: Parts, telling: Telling): readonly string[] {
   const isRoutine = parts[0]?.kind === 'routine-write' || parts[0]?.kind === 'routine-read';
-  return isRoutine && telling.isNewKey ? [] : [...successTexts(parts, telling), ...readTexts(parts)];
+  const isForwarded = partOf(parts, 'routine-write')?.forwarding !== undefined;
+  return isRoutine && (telling.isNewKey || isForwarded) ? [] : [...successTexts(parts, telling), ...readTexts(parts)];
 }
 
 function successTexts(parts: Parts, { isFirst }: Telling): readonly string[] {

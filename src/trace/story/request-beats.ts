@@ -4,6 +4,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
 import { isCut, isDown, obstacleBetween } from '../facts/faults';
+import { homeReplicasOf } from '../facts/home-replicas';
 import { overwrittenDots } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { outranks, responseStatus } from '../facts/replicas';
@@ -101,6 +102,7 @@ export class RequestBeats {
       opening: undefined,
       detail: isFamiliar ? 'brief' : 'full',
       isRoutine: true,
+      forwarding: undefined,
       coordinator: undefined,
       needed: 0,
       targets: [],
@@ -211,14 +213,9 @@ export class RequestBeats {
     if (!request.isAnswered && !this.facts.isHealthy && request.detail === 'brief') markUnusual(request); // a fault came
 
     switch (event.kind) {
-      case 'RequestForwarded': {
-        const isRetry = ({ kind, request }: Beat) =>
-          request === event.request && (kind === 'timed-out' || kind === 'replica-rejected');
-        if (this.list.current(isRetry) !== undefined) return; // that beat names the next coordinator
-        markUnusual(request);
-        this.step(request, { statement: { kind: 'request-forwarded', node, to: event.to }, nodes: [node, event.to] });
+      case 'RequestForwarded':
+        this.forward(request, event);
         return;
-      }
 
       case 'VersionMinted': {
         const { write } = request;
@@ -278,6 +275,20 @@ export class RequestBeats {
       }
       default:
     }
+  }
+
+  /** Forwarding is routine, but the first forwarded writes are narrated in full even after many others. */
+  private forward(request: StoryRequest, { node, to, key, request: id }: NodeEvent<'RequestForwarded'>): void {
+    const isRetry = (beat: Beat) =>
+      beat.request === id && (beat.kind === 'timed-out' || beat.kind === 'replica-rejected');
+    if (this.list.current(isRetry) !== undefined) return; // that beat names the next coordinator
+    if (this.list.mention('forwarding') <= TIMES_IN_FULL) request.detail = 'full';
+
+    const { view } = this.facts;
+    const replicas = view.ring.change === undefined ? homeReplicasOf(view, key) : [];
+    const isNoReplica = replicas.includes(to) && !replicas.includes(node);
+    const statement = { kind: 'request-forwarded', node, to, isNoReplica } as const;
+    request.forwarding = this.list.add(draftOf(request, { statement, nodes: [node, to] }));
   }
 
   private send(request: StoryRequest, event: NodeEvent<'MessageSent'>): void {
@@ -483,10 +494,11 @@ export class RequestBeats {
     if (request.isRoutine) this.timesSeen.set(kindOf(received), (this.timesSeen.get(kindOf(received)) ?? 0) + 1);
     const details = request.isClockGiven || write === undefined ? [] : [write.created];
     if (request.detail === 'brief') {
-      this.list.remove(opening);
+      const replaced = [opening, ...(request.forwarding ? [request.forwarding] : [])];
+      for (const beat of replaced) this.list.remove(beat);
       this.list.add(
         draftOf(request, { ...describeRoutineRequest(request, event, this.facts), details }),
-        opening.events,
+        replaced.flatMap(({ events }) => events),
       );
       return;
     }

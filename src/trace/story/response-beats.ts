@@ -36,17 +36,20 @@ export function describeResponse(
   response: Response,
   facts: ClusterFacts,
 ): readonly [Sentence, ...Sentence[]] {
-  if (response.outcome !== 'ok') return [describeFailure(request, response), ...explainFailure(request, response)];
+  if (response.outcome !== 'ok')
+    return [describeFailure(request, response, facts), ...explainFailure(request, response)];
   if (response.op !== 'get') return describeWrite(request, response, facts);
   return [...describeRead(request, response, facts), ...explainBackwardRead(response, facts)];
 }
 
 export function describeRoutineRequest(request: StoryRequest, response: Response, facts: ClusterFacts): Sentence {
   const responses = { by: request.responders, quorum: quorumOf(request.received, response.needed) };
+  const step = request.forwarding?.statement;
+  const forwarding = step?.kind === 'request-forwarded' ? { node: step.node, to: step.to } : undefined;
   const statement: Statement =
     response.op === 'get'
       ? { kind: 'routine-read', ...resultOf(request, response, facts), key: facts.keyName(response.key), ...responses }
-      : { kind: 'routine-write', ...operationOf(request, facts), ...responses };
+      : { kind: 'routine-write', ...operationOf(request, facts), ...responses, forwarding };
   return { statement, tone: 'success', nodes: nodesOf(request) };
 }
 
@@ -321,7 +324,7 @@ function explainFailure(request: StoryRequest, { reasonData }: Response): Senten
   return unmet ? [caution({ kind: 'quorum-explained', option: unmet.option }, entryNodes(request))] : [];
 }
 
-function describeFailure(request: StoryRequest, response: Response): Sentence {
+function describeFailure(request: StoryRequest, response: Response, facts: ClusterFacts): Sentence {
   const { received, refusal } = request;
   const nodes =
     response.node === LAB
@@ -330,7 +333,9 @@ function describeFailure(request: StoryRequest, response: Response): Sentence {
 
   const { client, op } = received;
   const failure = { client, op, reported: failureOf(response) };
+  const isUnconfirmed = facts.settings?.consistency === 'cp' && response.reasonData?.code === 'coordinator-timeout';
+  const silent = isUnconfirmed ? facts.view.requests.recent.get(received.request)?.handedTo : undefined;
   return response.outcome === 'unknown'
-    ? caution({ kind: 'request-unknown', ...failure }, nodes)
+    ? caution({ kind: 'request-unknown', ...failure, silent }, nodes)
     : { statement: { kind: 'request-failed', ...failure }, tone: 'failure', nodes };
 }

@@ -17,6 +17,8 @@ export interface StoryRequest {
   /** `brief`: the user has seen such a request twice, so it gets more beats only if something unusual happens. */
   detail: 'full' | 'brief';
   isRoutine: boolean;
+  /** The beat in which the entry node forwards the write. */
+  forwarding: Beat | undefined;
   coordinator: NodeId | undefined;
   needed: number;
   readonly targets: Target[];

@@ -22,6 +22,7 @@ const VAGUER = [
   'read-repair-sent.finding',
   'read-stale.isConcurrent',
   'read-stale.isLost',
+  'request-forwarded.isNoReplica',
   'siblings-explained.isBlind',
   'timed-out.next',
   'timed-out.wereUnreachable',

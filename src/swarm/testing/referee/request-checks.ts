@@ -77,7 +77,11 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     isAReload: m.events('LabOpened').some(({ session }) => session > 1),
     hasNoResponse: m.attempt?.end === undefined,
   }),
-  'request-forwarded': ({ node, to }, m) => ({ isSent: m.sent('CoordinateWrite', node, to).length > 0 }),
+  'request-forwarded': ({ node, to, isNoReplica }, m) => ({
+    isSent: m.sent('CoordinateWrite', node, to).length > 0,
+    isNoReplica:
+      !isNoReplica || [undefined, ...m.knowledge(node)].some((known) => !m.homeReplicas(known).includes(node)),
+  }),
   'request-queued': ({ node, waitUs }, m) => ({
     hasLimitedCapacity: m.settings.serviceRate !== null,
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),

@@ -185,6 +185,10 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     ...operationClaims(write, m),
     ...writeClaims(write.by, m),
     isThatQuorum: isQuorumRight(write.quorum, m),
+    wasForwardedSo: areEqual(
+      m.ownEvents('RequestForwarded').map(({ node, to }) => [node, to]),
+      write.forwarding ? [[write.forwarding.node, write.forwarding.to]] : [],
+    ),
   }),
   'routine-read': (read, m) => ({
     ...readClaims(read, m),
@@ -310,6 +314,9 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
   }),
   'request-unknown': (failure, m) => ({
     isUnknown: m.operation?.outcome === 'unknown',
+    wasForwardedThereInCp:
+      failure.silent === undefined ||
+      (m.settings.consistency === 'cp' && m.ownEvents('RequestForwarded').at(-1)?.to === failure.silent),
     ...failureClaims(failure, m),
   }),
   'quorum-explained': ({ option }, m) => ({ wasAskedFor: option in (m.attempt?.received?.quorum ?? {}) }),

@@ -66,8 +66,8 @@ export const REQUEST_WORDINGS = {
     [value === undefined ? op : `${op} of ${value.text}`, op].map(
       (what) => `The reload interrupted ${clientText(client)}’s ${what}, so it may or may not have taken effect.`,
     ),
-  'request-forwarded': ({ node, to }: { node: NodeId; to: NodeId }) =>
-    `${node} forwards the write to ${to} and asks it to be the coordinator.`,
+  'request-forwarded': ({ node, to, isNoReplica }: { node: NodeId; to: NodeId; isNoReplica: boolean }) =>
+    `${node} ${isNoReplica ? 'is no replica, so it ' : ''}forwards the write to ${to} and asks it to be the coordinator.`,
   'request-queued': ({ node, waitUs }: { node: NodeId; waitUs: number }) =>
     `${node} is busy, so the request waits ${timeSpanText(waitUs)} in its queue.`,
 

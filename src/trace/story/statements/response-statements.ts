@@ -43,11 +43,7 @@ export const RESPONSE_WORDINGS = {
       'acknowledged',
       `${write.node} tells ${clientText(write.client)} that the ${write.op} succeeded`,
     ),
-  'routine-write': (write: ClientOperation & { by: Nodes; quorum: Quorum }) =>
-    [operationText(write), write.op].map(
-      (what) =>
-        `${nodesText(write.by)} ${agree(write.by, 'acknowledges', 'acknowledge')} ${clientText(write.client)}’s ${what}.`,
-    ),
+  'routine-write': routineWriteText,
   'routine-read': (read: ReadResult & { key: KeyName; by: Nodes; quorum: Quorum }) => {
     const responds = `${nodesText(read.by)} ${agree(read.by, 'responds', 'respond')} to ${clientText(read.client)}’s get of ${read.key.text}`;
     return [`${responds}, which returns ${valuesText(read)}.`, `${responds}.`];
@@ -94,7 +90,7 @@ export const RESPONSE_WORDINGS = {
   ],
 
   'request-failed': (request: UnsuccessfulRequest) => failureTexts(request, 'fails'),
-  'request-unknown': (request: UnsuccessfulRequest) => failureTexts(request, 'may or may not take effect'),
+  'request-unknown': unknownOutcomeText,
   'quorum-explained': ({ option }: { option: string }) =>
     `Fallbacks do not count towards ${option.toUpperCase()}: only the key’s home replicas do.`,
 };
@@ -228,6 +224,27 @@ function siblingsExplainedText(conflict: {
     `${client} ${wrote} without having read ${writeText(unseen)}, so neither replaces the other.`,
     `${client}’s write had not seen the other version, so neither replaces the other.`,
   ];
+}
+
+function routineWriteText(
+  write: ClientOperation & { by: Nodes; quorum: Quorum; forwarding?: { node: NodeId; to: NodeId } | undefined },
+): Wording {
+  const { by, forwarding } = write;
+  const acknowledge = `${nodesText(by)} ${agree(by, 'acknowledges', 'acknowledge')}`;
+  const writes = [operationText(write), write.op].map((what) => `${clientText(write.client)}’s ${what}`);
+
+  if (forwarding === undefined) return writes.map((what) => `${acknowledge} ${what}.`);
+  return writes.map((what) => `${forwarding.node} forwards ${what} to ${forwarding.to}. ${acknowledge} it.`);
+}
+
+/** `silent`: the coordinator of a forwarded `cp` write that did not report. A second one could apply the write twice. */
+function unknownOutcomeText(request: UnsuccessfulRequest & { silent?: NodeId | undefined }): Wording {
+  const { client, op, silent } = request;
+  const ending = 'may or may not take effect';
+  if (silent === undefined) return failureTexts(request, ending);
+
+  const why = `${silent} did not confirm the forwarded write, and cp cannot safely retry`;
+  return [`${clientText(client)}’s ${op} ${ending}: ${why}.`, `The ${op} ${ending}: ${why}.`];
 }
 
 function failureTexts({ client, op, reported }: UnsuccessfulRequest, ending: string): Wording {

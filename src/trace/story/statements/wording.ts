@@ -12,10 +12,10 @@ const MAX_NAMED_NODES = 4;
 export const wordCount = (text: string): number => text.split(/\s+/).length;
 
 /** Returns the first wording within the word limit. If none fits, the last one is cut. */
-export function firstThatFits(wordings: readonly string[]): string {
+export function firstThatFits(wordings: readonly string[], maxWords = MAX_WORDS): string {
   const text =
-    wordings.find((each) => wordCount(each) <= MAX_WORDS) ??
-    `${(wordings.at(-1) ?? '').split(/\s+/).slice(0, MAX_WORDS).join(' ')}…`;
+    wordings.find((each) => wordCount(each) <= maxWords) ??
+    `${(wordings.at(-1) ?? '').split(/\s+/).slice(0, maxWords).join(' ')}…`;
   return text.replace(/^(?=(the client|the delete|a tombstone)\b)./, (letter) => letter.toUpperCase());
 }
 
