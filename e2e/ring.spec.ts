@@ -76,9 +76,9 @@ test('a partition opens a gap that closes again, and cards show what differs and
     await lab.runFor(300);
   });
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText([
-    'D1 Alice, 2, Oslo',
-    'D2 Alice, 3, Oslo',
-    'D2 Alice, 3, Oslo',
+    /^D1 (name: Alice, )?qty: 2, /,
+    /^D2 (name: Alice, )?qty: 3, /,
+    /^D2 (name: Alice, )?qty: 3, /,
   ]);
   const [upper, lower] = await Promise.all(
     ['A', 'B'].map((side) => page.locator(`[data-region="Side ${side}"]`).boundingBox()),

@@ -139,7 +139,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   const text = deck.map((slide) => slide.text).join('\n');
   expect(deck).toHaveLength(51);
   expect(text.match(/^Level \d/gm)).toEqual(['Level 1', 'Level 6']);
-  expect(text).toContain('D4 “Ada, Paris, pro” descends from D2 “Ada, London, pro” and D3 “Ada, Paris, free”');
+  expect(text).toContain('D4 “city: Paris, plan: pro, …” descends from D2 “city: London, plan: pro, …” and D3');
   expect(text).toContain('n2 and n5 find that only seat:12A differs');
   expect(text).not.toMatch(/no longer hear|Grace|bag|pen\b/);
 

@@ -81,7 +81,7 @@ const CASES: Cases = {
   'hint-holder-dies': { says: ['The wipe destroys n3’s hint of cart for n5'], never: /is lost/ },
   'wipe-one': { says: ['The read found that n2 has no value'], never: /only no value|is lost/ },
   merge: {
-    says: ['returns “pen, cup, ink, a”', 'both changed note'],
+    says: ['returns a merged value “items: cup, ink, …”', 'both changed note'],
     never: /wrote (“.*”) without having read \1/,
   },
   'long-keys': { says: ['bruno'], never: /put (\S+) =[\s\S]*to get \1\./ },

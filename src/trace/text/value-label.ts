@@ -2,49 +2,53 @@
 // values. For a version, use `versionLabel`, which chooses those other values.
 import type { ValueSummary } from '../events/event';
 import { excerptOf } from './excerpt';
-import { partsOfJson, partsOfTruncatedJson, type ValuePart, type ValueParts, withoutJsonSyntax } from './value-parts';
+import { partsOfJson, partsOfTruncatedJson, type ValuePart, withoutJsonSyntax } from './value-parts';
 
 /** An undefined value is a tombstone. */
 export type Values = readonly (ValueSummary | undefined)[];
 
-/** The room for a label on a node's card. */
+/** The room on a message, and for a text or a list in a caption. A value that fits is quoted in place of its name. */
 export const LABEL_CHARACTERS = 18;
+/** A caption's room for an object, whose fields have names: `city: London, plan: free, …`. */
+const FIELDS_CHARACTERS = 28;
 const MAX_COMPARED_VALUES = 8;
 const DIGEST_DIGITS = 4;
 const TOMBSTONE = 'deleted';
 const MORE = ', …';
+const NAME_END = ': ';
 
-/** A parsed value. Text with commas is a list, and other text is a single part. */
+interface Part {
+  /** What stands before the value: `qty: `. It is empty outside an object. */
+  readonly prefix: string;
+  readonly value: string;
+  readonly isItem: boolean;
+}
+
+/**
+ * A parsed value. An object that only wraps one array counts as that list. Text with commas is a list, and other text
+ * is a single part.
+ */
 interface Content {
   readonly shape: 'fields' | 'list' | 'text';
-  readonly parts: ValueParts;
+  readonly parts: ReadonlyMap<string, Part>;
   readonly isTruncated: boolean;
 }
 
-/** Returns the whole value with the names of its fields, or undefined if that is too long. */
-export function literalLabel(value: ValueSummary, characters = LABEL_CHARACTERS): string | undefined {
+/** The room for a value's label in a caption. */
+export function labelRoom(value: ValueSummary | undefined): number {
+  return value?.type === 'json' && contentOf(value).shape === 'fields' ? FIELDS_CHARACTERS : LABEL_CHARACTERS;
+}
+
+/** Returns the whole value, or undefined if it is too long. */
+export function wholeLabel(value: ValueSummary | undefined, characters: number): string | undefined {
+  if (value === undefined) return TOMBSTONE;
   if (value.type === 'string' && value.preview !== TOMBSTONE && /^[!-~]+( [!-~]+)*$/.test(value.preview))
     return value.preview.length <= characters ? value.preview : undefined; // saves parsing the values of a load
 
-  return wholeLine(contentOf(value), true, characters);
-}
-
-/** Returns the whole value, or undefined if it is too long. An object keeps the names of its fields if they fit. */
-export function wholeLabel(
-  value: ValueSummary | undefined,
-  characters = LABEL_CHARACTERS,
-  mayNameFields = true,
-): string | undefined {
-  if (value === undefined) return TOMBSTONE;
-  return (
-    (mayNameFields ? literalLabel(value, characters) : undefined) ?? wholeLine(contentOf(value), false, characters)
-  );
-}
-
-function wholeLine(content: Content, hasNames: boolean, characters: number): string | undefined {
+  const content = contentOf(value);
   if (content.isTruncated) return undefined;
 
-  const line = lineOf(content, [...content.parts.keys()], hasNames);
+  const line = lineOf(content, [...content.parts.keys()]);
   return line.length <= characters ? line : undefined;
 }
 
@@ -52,7 +56,7 @@ function wholeLine(content: Content, hasNames: boolean, characters: number): str
 export function showsAllDifferences(value: ValueSummary, others: Values): boolean {
   const group = [value, ...others].filter((each) => each !== undefined).map(contentOf);
   const differing = differingParts(group);
-  const fits = (content: Content) => !content.isTruncated && lineOf(content, differing).length <= LABEL_CHARACTERS;
+  const fits = (content: Content) => !content.isTruncated && lineOf(content, differing).length <= labelRoom(value);
   return differing.length > 0 && group.every(fits);
 }
 
@@ -60,7 +64,7 @@ export function showsAllDifferences(value: ValueSummary, others: Values): boolea
  * Returns the label of a value among `others`, which may include it. Values with the same `others` show the same
  * fields. If two of them still look alike, they end in the start of their digests: `#3fa2`.
  */
-export function valueLabel(value: ValueSummary | undefined, others: Values, characters = LABEL_CHARACTERS): string {
+export function valueLabel(value: ValueSummary | undefined, others: Values, characters = labelRoom(value)): string {
   if (value === undefined) return TOMBSTONE;
   const whole = wholeLabel(value, characters);
   if (whole !== undefined) return whole;
@@ -80,19 +84,17 @@ export function valueLabel(value: ValueSummary | undefined, others: Values, char
 
 /** Chooses the parts that the values of a group show, and returns the function that writes each one's label. */
 function shortenerOf(group: readonly Content[], characters: number): (content: Content) => string {
-  const fitsAll = (ids: readonly string[], hasNames = false) =>
-    group.every((content) => lineOf(content, ids, hasNames).length <= characters);
+  const fitsAll = (ids: readonly string[]) => group.every((content) => lineOf(content, ids).length <= characters);
 
   const differing = differingParts(group);
   const shown: string[] = [];
   for (const id of differing) if (fitsAll([...shown, id])) shown.push(id);
-  const hasNames = fitsAll(shown, true);
 
   return (content) => {
     const isOwn = (id: string) => content.parts.has(id);
     const ids = [...content.parts.keys()];
     const own = shown.filter(isOwn);
-    if (own.length > 0 && content.shape === 'fields') return lineOf(content, own, hasNames);
+    if (own.length > 0 && content.shape === 'fields') return lineOf(content, own);
     if (own.length > 0) return lineOf(content, extended(content, own, ids.toReversed(), characters));
 
     const overlong = differing.find(isOwn);
@@ -144,7 +146,7 @@ function absenceText(lacked: readonly string[], group: readonly Content[]): stri
 }
 
 function partExcerpt(content: Content, id: string, group: readonly Content[], characters: number): string {
-  const text = content.parts.get(id)?.value ?? '';
+  const { prefix = '', value: text = '' } = content.parts.get(id) ?? {};
   const rivals = group.flatMap(({ parts }) => {
     const unshared = [...parts].filter(([otherId]) => otherId === id || !content.parts.has(otherId));
     return unshared.map(([, { value }]) => value);
@@ -159,19 +161,29 @@ function partExcerpt(content: Content, id: string, group: readonly Content[], ch
       room,
     );
 
+  if (content.shape === 'fields') {
+    const valueRoom = Math.min(text.length + 1, Math.floor(characters / 2));
+    const name =
+      prefix &&
+      `${excerptOf(prefix.slice(0, -NAME_END.length), [], characters - valueRoom - NAME_END.length)}${NAME_END}`;
+    return name + excerptWithin(characters - name.length);
+  }
+
   const excerpt = excerptWithin(characters);
   return !hasEarlier || excerpt.startsWith('…') ? excerpt : `…${excerptWithin(characters - 1).replace(/^…/, '')}`;
 }
 
 /** Writes the parts with these ids in their written order, with `…` for the rest. */
-function lineOf({ shape, parts, isTruncated }: Content, ids: readonly string[], hasNames = false): string {
-  const texts = [...parts].map(([id, part]) => {
-    if (!ids.includes(id)) return undefined;
-    return hasNames && !part.isItem ? part.text : part.value;
-  });
-  if (isTruncated) texts.push(undefined);
+function lineOf({ shape, parts, isTruncated }: Content, ids: readonly string[]): string {
+  if (shape === 'fields') {
+    const shown = [...parts].flatMap(([id, part]) => (ids.includes(id) ? part : []));
+    // The items of an array share one name.
+    const fields = shown.map(({ prefix, value }, i) => (prefix === shown[i - 1]?.prefix ? value : prefix + value));
+    return fields.join(', ') + (isTruncated || shown.length < parts.size ? MORE : '');
+  }
 
-  if (shape === 'fields') return texts.filter(Boolean).join(', ') + (texts.includes(undefined) ? MORE : '');
+  const texts = [...parts].map(([id, { value }]) => (ids.includes(id) ? value : undefined));
+  if (isTruncated) texts.push(undefined);
   return texts
     .filter((text, i) => text !== undefined || i === 0 || texts[i - 1] !== undefined)
     .map((text) => text ?? '…')
@@ -191,24 +203,28 @@ function parse({ type, preview, sizeBytes }: ValueSummary): Content {
   const parseJson = isTruncated ? partsOfTruncatedJson : partsOfJson;
   const json = type === 'json' ? parseJson(preview) : undefined;
   if (json !== undefined && json.size > 0) {
-    const isList = [...json.values()].every(({ isItem }) => isItem);
     const parts = new Map([...json].map(([id, part]) => [id, asWords(part)]));
+    const isList = [...parts.values()].every(({ prefix, isItem }, _, [first]) => isItem && prefix === first?.prefix);
     return { shape: isList ? 'list' : 'fields', parts, isTruncated };
   }
 
   const line = oneLine(type === 'json' && preview.startsWith('{"') ? withoutJsonSyntax(preview) : preview);
   const items = line.split(', ');
   const list = items.length > 1 ? partsOfJson(JSON.stringify(isTruncated ? items.slice(0, -1) : items)) : undefined;
-  if (list !== undefined) return { shape: 'list', parts: list, isTruncated };
+  if (list !== undefined) {
+    const parts = new Map([...list].map(([id, { value }]) => [id, { prefix: '', value, isItem: true }]));
+    return { shape: 'list', parts, isTruncated };
+  }
 
   const text = line.trim() === '' || line === TOMBSTONE ? `"${line}"` : line;
-  return { shape: 'text', parts: new Map([['', { text, value: text, isItem: false }]]), isTruncated };
+  return { shape: 'text', parts: new Map([['', { prefix: '', value: text, isItem: false }]]), isTruncated };
 }
 
 /** An item of a list can itself be an object or a list. */
-function asWords({ text, value, isItem }: ValuePart): ValuePart {
+function asWords({ text, value, isItem }: ValuePart): Part {
   const isNested = isItem && partsOfJson(value) !== undefined;
-  return { text: oneLine(text), value: oneLine(isNested ? withoutJsonSyntax(value) : value), isItem };
+  const prefix = oneLine(text.slice(0, -value.length));
+  return { prefix, value: oneLine(isNested ? withoutJsonSyntax(value) : value), isItem };
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { historyOf, summaryOf, type Write } from '../testing/value-history';
-import { LABEL_CHARACTERS, valueLabel } from './value-label';
+import { labelRoom, valueLabel } from './value-label';
 import { versionLabel } from './version-label';
 
 function labels(...writes: readonly Write[]): readonly string[] {
@@ -15,8 +15,8 @@ const CART = ['notebook', 'pen', 'ink', 'cup'];
 const NOTES = { notes: 'lorem ipsum '.repeat(170) };
 
 it.each([
-  [{ status: 'sold', holder: 'ben', price: 95 }, 'sold, ben, 95'],
-  [{ status: 'free', holder: null, price: 80 }, 'free, null, 80'],
+  [{ status: 'sold', holder: 'ben', price: 95 }, 'status: sold, holder: ben, …'],
+  [{ items: ['pen'], coupon: null }, 'items: pen, coupon: null'],
   [{ qty: 3 }, 'qty: 3'],
   [{ items: ['pen', 'ink'] }, 'pen, ink'],
   [{ items: [] }, 'items: none'],
@@ -30,7 +30,7 @@ it.each([
   ['Donaudampfschifffahrtsgesellschaft', 'Donaudampfschifff…'],
   ['invoice-number-20240117', 'invoice-number…'],
   [0.1 + 0.2, '0.30000000000000004'],
-  [NOTES, 'lorem ipsum lorem…'],
+  [NOTES, 'notes: lorem ipsum lorem…'],
 ])('labels value %# alone', (value, label) => {
   expect(labels([value])).toEqual([label]);
 });
@@ -38,7 +38,7 @@ it.each([
 it.each([
   [
     [ada('Paris', 'free'), ada('London', 'pro')],
-    ['Paris, free, …', 'London, pro, …'],
+    ['city: Paris, plan: free, …', 'city: London, plan: pro, …'],
   ],
   [
     [ada('Paris', 'free'), ada('Rome', 'free')],
@@ -78,9 +78,22 @@ it('shows what a write changed until it has a sibling, and keeps the siblings’
     [ada('London', 'pro'), 1],
     [ada('Paris', 'pro'), 2, 3],
   ];
-  expect(labels(...writes.slice(0, 2))).toEqual(['Ada Lovelace, …', 'city: Paris, …']);
-  expect(labels(...writes.slice(0, 3))).toEqual(['Ada Lovelace, …', 'Paris, free, …', 'London, pro, …']);
-  expect(labels(...writes)).toEqual([...labels(...writes.slice(0, 3)), 'Paris, pro, …']);
+  expect(labels(...writes.slice(0, 2))).toEqual(['name: Ada Lovelace, …', 'city: Paris, …']);
+  expect(labels(...writes.slice(0, 3))).toEqual([
+    'name: Ada Lovelace, …',
+    'city: Paris, plan: free, …',
+    'city: London, plan: pro, …',
+  ]);
+  expect(labels(...writes)).toEqual([...labels(...writes.slice(0, 3)), 'city: Paris, plan: pro, …']);
+});
+
+it('names all fields in the order written if there is room, and leaves out the shared ones first', () => {
+  const key = historyOf([[{ plan: 'pro', name: 'Ada', city: 'Paris' }], [{ plan: 'free', name: 'Ada', city: 'Rome' }]]);
+  const [first = {}] = key.versions.values();
+  expect([40, 28].map((room) => versionLabel(key, first, undefined, room).text)).toEqual([
+    'plan: pro, name: Ada, city: Paris',
+    'plan: pro, city: Paris, …',
+  ]);
 });
 
 it('labels a put on its way as its version will be labelled', () => {
@@ -90,7 +103,7 @@ it('labels a put on its way as its version will be labelled', () => {
 
 it('ends in the digest if siblings differ only beyond their previews', () => {
   const [first, second] = siblingLabels([1, 2].map((qty) => ({ ...NOTES, qty })));
-  expect(first).toMatch(/^lorem ipsum… #[0-9a-f]{4}$/);
+  expect(first).toMatch(/^notes: lorem ipsum… #[0-9a-f]{4}$/);
   expect(second).not.toBe(first);
 });
 
@@ -110,8 +123,8 @@ it('fits, tells long siblings apart, and splits no number or character', { tags:
   const property = fc.property(family, (values) => {
     const texts = siblingLabels(values);
     expect(new Set(texts).size).toBe(values.length);
-    for (const label of texts) {
-      expect(label.length).toBeLessThanOrEqual(LABEL_CHARACTERS);
+    for (const [i, label] of texts.entries()) {
+      expect(label.length).toBeLessThanOrEqual(labelRoom(summaryOf(values[i])));
       expect(label.replace(/12345|#\w+/g, '')).not.toMatch(/\d|\p{Surrogate}/u);
     }
   });

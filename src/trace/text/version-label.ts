@@ -3,12 +3,12 @@
 import { versionId } from '../events/causality';
 import type { Dot, ValueSummary } from '../events/event';
 import type { KeyView, VersionNode } from '../views/views';
-import { LABEL_CHARACTERS, type Values, valueLabel, wholeLabel } from './value-label';
+import { labelRoom, type Values, valueLabel, wholeLabel } from './value-label';
 
 export interface VersionLabel {
   /** `D2`, which also decides the colour. Undefined for a value without a version in the trace. */
   readonly name: string | undefined;
-  /** `sold, ben, 95`, or `deleted` for a tombstone. Only a number can be longer than `LABEL_CHARACTERS`. */
+  /** `holder: ben, price: 95, …`, or `deleted` for a tombstone. Only a number can be longer than its room. */
   readonly text: string;
   readonly isWhole: boolean;
 }
@@ -23,7 +23,7 @@ export function versionLabel(
   key: KeyView | undefined,
   { dot, value }: { readonly dot?: Dot | undefined; readonly value?: ValueSummary | undefined },
   beside?: Values,
-  characters = LABEL_CHARACTERS,
+  characters = labelRoom(value),
 ): VersionLabel {
   const version = dot && key?.versions.get(versionId(dot));
   const name = version?.label;

@@ -12,8 +12,8 @@ const ada = (city: string, plan: string, more = {}) => ({ name: 'Ada Lovelace', 
 it.each([
   [['pen', 'ink'], '“pen, ink”', '“pen, ink”'],
   [{ qty: 3 }, '“qty: 3”', '“qty: 3”'],
-  [{ status: 'sold', holder: 'ben', price: 95 }, 'D1', 'D1 “sold, ben, 95”'],
-  [ada('London', 'free'), 'D1', 'D1 “Ada Lovelace, …”'],
+  [{ status: 'sold', holder: 'ben', price: 95 }, 'D1', 'D1 “status: sold, holder: ben, …”'],
+  [ada('London', 'free'), 'D1', 'D1 “name: Ada Lovelace, …”'],
 ])('names %j', (value, name, labelled) => {
   expect(namesOf([value])).toEqual([[name, labelled]]);
 });
@@ -27,8 +27,8 @@ it('names another run’s value by the write that has it, and a new merge by its
   const key = historyOf([[ada('London', 'free')], [siblings[0], 1], [siblings[1], 1]]);
   const name = (value: unknown) => valueName(key, summaryOf(value), siblings.map(summaryOf), 'a merged value');
 
-  expect(name(ada('London', 'pro'))).toBe('D2 “London, pro, …”');
-  expect(name(ada('Paris', 'pro'))).toBe('a merged value “Paris, pro, …”');
+  expect(name(ada('London', 'pro'))).toBe('D2 “city: London, plan: pro, …”');
+  expect(name(ada('Paris', 'pro'))).toBe('a merged value “city: Paris, plan: pro, …”');
   expect(name(ada('Paris', 'pro', { note: 'a long note' }))).not.toBe(
     name(ada('Paris', 'pro', { note: 'another note' })),
   );

@@ -1,9 +1,9 @@
 // What a sentence calls a version. A short value is quoted: “pen, ink”. Any other has its name, D2, which is followed by
-// its label where the reader may not know it yet: D2 “sold, ben, 95”. A name belongs to one key in one run.
+// its label where the reader may not know it yet: D2 “holder: ben, …”. A name belongs to one key in one run.
 import { versionId } from '../events/causality';
 import type { SiblingSummary, ValueSummary } from '../events/event';
 import type { KeyView, RequestView, VersionNode } from '../views/views';
-import { literalLabel, showsAllDifferences, type Values } from './value-label';
+import { LABEL_CHARACTERS, showsAllDifferences, type Values, wholeLabel } from './value-label';
 import { type VersionLabel, versionLabel } from './version-label';
 
 /** Names a new version. `earlier` are the key's versions, of which one may have another value that reads the same. */
@@ -13,7 +13,7 @@ export function nameNewVersion(
 ): string {
   if (value === undefined) return 'a tombstone';
 
-  const text = literalLabel(value);
+  const text = wholeLabel(value, LABEL_CHARACTERS);
   if (text === undefined) return label;
 
   const name = quoted(text);
@@ -21,7 +21,7 @@ export function nameNewVersion(
   return name;
 }
 
-/** For a list with several keys, where a label has its name only if captions use that: `pen` or `D2 sold, ben, 95`. */
+/** For a list with several keys, where a label has its name only if captions use that: `pen` or `D2 holder: ben, …`. */
 export function listedLabel(key: KeyView | undefined, version: Partial<SiblingSummary>, beside?: Values): VersionLabel {
   const label = versionLabel(key, version, beside);
   return label.name === undefined || versionName(key, version) === label.name ? label : { ...label, name: undefined };
@@ -33,7 +33,7 @@ export function versionName(key: KeyView | undefined, { dot, value }: Partial<Si
   return version?.name ?? valueName(key, value);
 }
 
-/** Returns `“pen”` or `D2 “sold, ben, 95”`. */
+/** Returns `“pen”` or `D2 “holder: ben, …”`. */
 export function labelledName(key: KeyView | undefined, version: Partial<SiblingSummary>): string {
   const name = versionName(key, version);
   const label = versionLabel(key, version);

@@ -175,8 +175,8 @@ describe('after the seat steps', () => {
   it('docks, cards and sides say who wrote what, and Heal is on the line', async () => {
     await show(await labAfter(SEATS));
     expect(textOf('[data-ring-client=laptop]')).toBe('laptop put D2 W=2 n1✓ n2✓');
-    expect(textOf('[data-replica=n1]')).toBe('D2 sold, ben, 95');
-    expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 sold, ana, 80.*until n1 is reachable/);
+    expect(textOf('[data-replica=n1]')).toMatch(/^D2 (status: sold, )?holder: ben, price: 95/);
+    expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 .*holder: ana, price: 80.*until n1 is reachable/);
     expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
     expect(all('button[data-controls], [data-controls] button').length).toBeLessThanOrEqual(9);
 

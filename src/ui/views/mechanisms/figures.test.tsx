@@ -353,7 +353,7 @@ describe('the figures of data', () => {
       findings: [CONFLICT[0], AGREE],
       shows: 'context n1:1 +n1:3',
     },
-    'five siblings': { act: writeSiblings(5), findings: ['5 versions are concurrent', AGREE], shows: 'sold, ben, 100' },
+    'five siblings': { act: writeSiblings(5), findings: ['5 versions are concurrent', AGREE], shows: 'price: 100' },
     'thirty siblings': { act: writeSiblings(30), findings: ['30 versions are concurrent', AGREE], shows: ' more' },
     'a long history': {
       config: { nodes: 8, n: 8 },
@@ -467,7 +467,7 @@ describe('the figures of data', () => {
 
     it('has all differences of the pair marked in Merkle', async () => {
       await mount(<MerkleView />, { lab: await forkedSeat(), ui, size: [1110, 525] });
-      await expect.poll(() => textsOf('[data-differs]')).toEqual(['ana', '80', 'ben', '95']);
+      await expect.poll(() => textsOf('[data-differs]')).toEqual(['holder: ana', 'price: 80', 'holder: ben', 'price: 95']);
       await screenshot('merkle view');
       expect(textProblems()).toEqual([]);
     });

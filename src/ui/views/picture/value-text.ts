@@ -23,8 +23,8 @@ export function valueText(
   const { text, isWhole } = versionLabel(key, version, beside);
   if (isWhole) return text;
 
-  const wholes = [true, false].map((hasNames) => wholeLabel(version.value, MAX_CHARACTERS, hasNames));
-  return wholes.find((whole) => whole !== undefined && estimateWidth(whole, line.fontSize) <= line.width) ?? text;
+  const whole = wholeLabel(version.value, MAX_CHARACTERS);
+  return whole !== undefined && estimateWidth(whole, line.fontSize) <= line.width ? whole : text;
 }
 
 /** Words do not fill two lines to their ends. */

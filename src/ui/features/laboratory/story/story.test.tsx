@@ -109,7 +109,7 @@ describe('Story', () => {
 
     await userEvent.hover(marks('[data-timeline]')[5] as HTMLElement); // the drag has ended
     await userEvent.keyboard('{ArrowRight}');
-    await expect.poll(caption).toMatch(/^laptop puts D2 “sold, ben, 95”/);
+    await expect.poll(caption).toMatch(/^laptop puts D2 “status: sold, price: 95, …”/);
     await userEvent.keyboard('{End}');
     expect(useUiStore.getState().viewPosition).toBe('live');
   });
@@ -212,14 +212,14 @@ describe('Story', () => {
         [...card.querySelectorAll('[data-field] > :last-child')].map(({ textContent }) => textContent),
       );
 
-  const WHOLE = { D2: 'sold, ben, 95', D3: 'sold, ana, 80', D4: 'sold, ana, 95' };
+  const labels = { D2: 'holder: ben, price: 95', D3: 'holder: ana, price: 80', D4: 'holder: ana, price: 95' };
 
   it.each([
-    ['whole', {}, WHOLE],
-    ['long', { show: 'Hamlet' }, { D2: 'ben, 95, …', D3: 'ana, 80, …', D4: 'ana, 95, …' }],
+    ['short', {}],
+    ['long', { show: 'Hamlet' }],
   ])(
-    'gives a %s value one label in captions and figures, and cards show it whole, from the conflict to its merge',
-    async (_, more, labels) => {
+    'names the fields in which a %s value differs in captions, cards and figures, from the conflict to its merge',
+    async (_, more) => {
       const lab = await seatSteps(more);
       await lab.heal();
       await lab.runFor(5000);
@@ -230,23 +230,23 @@ describe('Story', () => {
 
       const expectLabels = async (...names: readonly (keyof typeof labels)[]) => {
         for (const name of names) {
-          await expect.poll(() => labelsOnCards(name)).toEqual([[...Object.values(more), WHOLE[name]].join(', ')]);
-          await expect.poll(() => fieldsInFigure(name).join(', ')).toContain(labels[name].replace(', …', ''));
+          await expect.poll(() => labelsOnCards(name)).toEqual([expect.stringContaining(labels[name])]);
+          await expect.poll(() => fieldsInFigure(name).join(', ')).toContain(labels[name].replace(/\w+: /g, ''));
         }
       };
 
       await playUntil(/^laptop puts/);
-      expect(caption()).toContain(`D2 “${WHOLE.D2}`);
+      expect(caption()).toContain('D2 “status: sold, price: 95, …”');
 
       await playUntil(/^phone has not seen D2/);
-      expect(caption()).toContain(`D3 “${labels.D3}”`);
+      expect(caption()).toContain(`D3 “${labels.D3}, …”`);
       await expectLabels('D2', 'D3');
 
       await playUntil(/returns both D2 and D3/);
       await expectLabels('D2', 'D3');
 
       await playUntil(/replaces both/);
-      expect(caption()).toContain(`D4 “${labels.D4}”`);
+      expect(caption()).toContain(`D4 “${labels.D4}, …”`);
       await expectLabels('D4');
     },
   );

@@ -3,7 +3,6 @@
 import { sum } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
-import { LABEL_CHARACTERS } from '../../../../trace/text/value-label';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
@@ -392,6 +391,6 @@ function roomOf({ frame }: CardContext, { lines, width, fontPx }: CardSize): Roo
   return {
     lines,
     perLine: Math.max(stampEm > 0 ? 1 : 2, Math.floor(lineEm / (WIDTHS.sharedChip + stampEm))),
-    characters: characters > LABEL_CHARACTERS ? characters : undefined,
+    characters,
   };
 }

@@ -50,13 +50,13 @@ it('a card shows a hint’s value, and lets siblings share a line or stacks them
   for (const qty of [2, 3]) await lab.client(`c${qty}`).put(KEY, { name: 'Alice', qty, city: 'Oslo' }, { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab).slice(0, 4)).toEqual([
-    'n1 Alice, 2, Oslo (sibling)',
-    'n1 Alice, 3, Oslo (sibling)',
-    'n2 Alice, 2, Oslo (hint)',
-    'n2 Alice, 3, Oslo (hint)',
+    'n1 qty: 2, … (sibling)',
+    'n1 qty: 3, … (sibling)',
+    'n2 qty: 2, … (hint)',
+    'n2 qty: 3, … (hint)',
   ]);
-  expect(shown(lab, { lines: 1 })[0]).toBe('n1 Alice, 2, Oslo | Alice, 3, Oslo (sibling)');
-  expect(shown(lab, { lines: 1, perLine: 1 })[0]).toBe('n1 Alice, 3, Oslo +1 (sibling)');
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 qty: 2, … | qty: 3, … (sibling)');
+  expect(shown(lab, { lines: 1, perLine: 1 })[0]).toBe('n1 qty: 3, … +1 (sibling)');
   await lab.close();
 });
 

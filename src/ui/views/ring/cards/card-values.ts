@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
+import { labelRoom } from '../../../../trace/text/value-label';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, onlyName, onlyValue, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
@@ -33,7 +34,7 @@ export interface ValueOptions {
   readonly lines: number;
   /** How many chips can share a line. */
   readonly perLine: number;
-  /** The room for a label, if that is more than in a caption. */
+  /** The room for a label. A card never has less than a caption, because CSS cuts the rest. */
   readonly characters?: number | undefined;
   /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the status. */
   readonly naming: 'version' | 'value' | 'value only';
@@ -83,7 +84,7 @@ export function cardValues(
   const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
     const { id, request } = version;
     const chip = {
-      ...versionChip(view, key, version, { characters }),
+      ...versionChip(view, key, version, { characters: Math.max(characters ?? 0, labelRoom(version.value)) }),
       id,
       ...(request && isLoadRequest(request) && { isOfLoad: true }),
     };

@@ -86,10 +86,10 @@ describe('the ring during a request', () => {
     await lab.put(KEY, { status: 'sold', holder: 'ben', price: 95 }, { via: 'n1' });
     const hintAt = timeOf(lab, 'ReplicatePut', 0, 'n2');
 
-    expect(shownAt(lab, timeOf(lab, 'ReplicatePut')).messages).toContain('n1>n4 write: sold, ben, 95');
+    expect(shownAt(lab, timeOf(lab, 'ReplicatePut')).messages).toContain('n1>n4 write: status: sold, …');
     expect(shownAt(lab, hintAt).messages).toEqual(['n1>n2 hint for n3: D1']);
     expect(shownAt(lab, hintAt, { ...FOLLOWED, prefersValues: true }).messages).toEqual([
-      'n1>n2 hint for n3: sold, ben, 95',
+      'n1>n2 hint for n3: status: sold, …',
     ]);
     await lab.close();
   });

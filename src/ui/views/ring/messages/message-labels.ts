@@ -4,6 +4,7 @@ import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { keyStateOf } from '../../../../trace/facts/replicas';
 import { MESSAGE_NAMES } from '../../../../trace/text/message-names';
+import { LABEL_CHARACTERS } from '../../../../trace/text/value-label';
 import type { ClusterView, MessageView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, putChip, siblingChips } from '../scene/value-chips';
 
@@ -20,7 +21,7 @@ const shortName = (node: NodeId): string => truncateMiddle(node, 10);
 export function messageLabel(message: MessageView, view: ClusterView): MessageLabel {
   const { type, from, to } = message;
   const request = message.request === undefined ? undefined : view.requests.recent.get(message.request);
-  const written = request?.op === 'put' ? [putChip(view, request)] : undefined;
+  const written = request?.op === 'put' ? [putChip(view, request, LABEL_CHARACTERS)] : undefined;
   const write = request?.op === 'delete' ? 'delete' : 'write';
   switch (type) {
     case 'CoordinateWrite':
@@ -68,7 +69,7 @@ function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, 
     return since <= sentAt || (type === 'RepairReplica' && cause === 'read-repair');
   };
   if (!nodes.every(isUnchanged) || held.hints.some(({ storedAt }) => storedAt > sentAt)) return undefined;
-  if (held.siblings.length > 0) return siblingChips(view, key, held.siblings);
+  if (held.siblings.length > 0) return siblingChips(view, key, held.siblings, LABEL_CHARACTERS);
   return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : [neutralChip('no value')];
 }
 
@@ -78,6 +79,6 @@ function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterVie
     (id): VersionNode | readonly [] => versions.get(key)?.versions.get(id) ?? [],
   );
   return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt)
-    ? siblingChips(view, key, held)
+    ? siblingChips(view, key, held, LABEL_CHARACTERS)
     : undefined;
 }

@@ -32,7 +32,7 @@ type Version = Parameters<typeof versionLabel>[1];
 
 interface ChipOptions {
   readonly siblings?: readonly Version[];
-  /** The room for its label, if that is more than in a caption. */
+  /** The room for its label, if that is not a caption's. */
   readonly characters?: number | undefined;
 }
 
@@ -44,9 +44,14 @@ export function versionChip(view: ClusterView, key: string, version: Version, op
 }
 
 /** Returns a chip for each of one or two siblings, or one that counts them. */
-export function siblingChips(view: ClusterView, key: string, siblings: readonly Version[]): readonly Chip[] {
+export function siblingChips(
+  view: ClusterView,
+  key: string,
+  siblings: readonly Version[],
+  characters?: number,
+): readonly Chip[] {
   if (siblings.length > MAX_LISTED_VERSIONS) return [neutralChip(`${siblings.length} siblings`)];
-  return siblings.map((sibling) => versionChip(view, key, sibling, { siblings }));
+  return siblings.map((sibling) => versionChip(view, key, sibling, { siblings, characters }));
 }
 
 /** A merged value takes the place of the siblings. It is not a stored version, so it has no name or colour. */
@@ -56,12 +61,12 @@ export const responseChips = (
 ): readonly Chip[] => (merged ? [versionChip(view, key, { value: merged.value })] : siblingChips(view, key, siblings));
 
 /** Returns the value of a put. Until a coordinator has stored it, it has the colour that its version will get. */
-export function putChip(view: ClusterView, put: RequestView): Chip {
+export function putChip(view: ClusterView, put: RequestView, characters?: number): Chip {
   const key = view.versions.get(put.key);
   const version = [...(key?.versions.values() ?? [])].findLast(({ request }) => request === put.request);
-  if (version !== undefined) return versionChip(view, put.key, version);
+  if (version !== undefined) return versionChip(view, put.key, version, { characters });
 
-  const { short } = versionChip(view, put.key, { value: put.value });
+  const { short } = versionChip(view, put.key, { value: put.value }, { characters });
   const unstored = [...view.requests.recent.values()].filter(
     (other) => other.key === put.key && other.op !== 'get' && other.outcome === 'running' && other.minted === undefined,
   );
