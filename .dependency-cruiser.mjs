@@ -40,11 +40,13 @@ const CLUSTER_IMPORTS = {
 
 /** Libraries that any folder may use. All shipped libraries are bundled, so they are devDependencies. */
 const IN_ALL = [
+  '@exodus/bytes',
   '@noble/hashes',
   'fflate',
   'jsep',
   'jsonc-parser',
   'leven',
+  'lossless-json',
   'pure-rand',
   'snappyjs',
   'tinyqueue',
@@ -75,7 +77,7 @@ const ONLY_IN = {
   'ui/service-worker': ['workbox-[^/]+'],
   'classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
   classroom: ['socket[.]io-client'],
-  cli: ['mrmime', 'sirv'],
+  cli: ['@commander-js', 'get-stream', 'get-tsconfig', 'mrmime', 'open', 'sirv', 'tinyglobby'],
   sandbox: ['quickjs-emscripten-core', '@jitl', 'sucrase'],
   '(sandbox|conflicts)': ['acorn'],
   conflicts: ['diff'],

@@ -77,17 +77,17 @@ async function linesOf(load: () => Promise<unknown>): Promise<readonly string[]>
   return log.mock.calls.map(([line]) => String(line));
 }
 
-it('the disk-loss example restores lost keys, and still runs under its old name, an-empty-disk', async () => {
+it('the disk-loss example restores lost keys', async () => {
   vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'disk-loss.ts', '40']);
-  const lines = await linesOf(() => import('../../examples/an-empty-disk'));
+  const lines = await linesOf(() => import('../../examples/disk-loss'));
   expect(lines).toEqual([
     expect.stringMatching(/^3 nodes: 40 of 40 keys are back after \d\.\d s of lab time$/u),
     expect.stringMatching(/^5 nodes: \d+ of 40 keys are back after \d\.\d s of lab time$/u),
   ]);
 });
 
-it('the replica-failures example still runs under its old name, who-may-die', async () => {
-  const lines = await linesOf(() => import('../../examples/who-may-die'));
+it('the replica-failures example shows how many failures each mode survives', async () => {
+  const lines = await linesOf(() => import('../../examples/replica-failures'));
   const countAvailable = (consistency: string): number =>
     lines.filter((line) => line.startsWith(consistency) && /get ok .*put ok$/u.test(line)).length;
   expect([lines.length, countAvailable('ap'), countAvailable('cp'), countAvailable('ca')]).toEqual([12, 4, 2, 1]);

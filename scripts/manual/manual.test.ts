@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { optionNames, SUBCOMMANDS } from '../../src/cli/subcommands';
+import { createProgram, optionNames } from '../../src/cli/subcommands';
 import { root } from '../install.mjs';
 import { type CodeBlock, codeBlocksOf, completeProgram, normaliseOutput, outputPattern, wordsOf } from './code-blocks';
 import { readerFilesOf } from './reader-files';
@@ -179,10 +179,10 @@ it('every npm script and subcommand option that the manual names exists', () => 
   for (const [command, script = '', args = ''] of commands) {
     expect(NPM_SCRIPTS, command).toContain(script);
 
-    const subcommand = SUBCOMMANDS[script];
-    if (subcommand === undefined) continue;
+    const options = optionNames(createProgram(), script);
+    if (options.length === 0) continue;
 
-    const known = ['--help', ...optionNames(subcommand)];
+    const known = ['--help', ...options];
     for (const option of wordsOf(args).filter((word) => /^--\w/u.test(word))) expect(known, command).toContain(option);
   }
 });

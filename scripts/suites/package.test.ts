@@ -122,16 +122,14 @@ test('the CLI runs a swarm of randomised tests on worker threads', () => {
 
 test('the CLI lists its subcommands and has help for each', () => {
   expect(run(command, ['--help'])).toMatch(
-    /^ {2}page .*\n {2}lab .*\n {2}grade .*\n {2}check-merge .*\n {2}debug .*\n {2}swarm .*\n {2}assign .*\n {2}class /m,
+    /^ {2}page .*\n {2}lab .*\n {2}grade .*\n {2}check-merge .*\n {2}debug .*\n {2}swarm .*\n {2}assign .*\n {2}class /ms,
   );
-  expect(run(command, ['lab', '--help'])).toMatch(
-    /^Usage: ringside-lab lab <script\.json, lesson\.json, run\.json, link or data>/,
-  );
+  expect(run(command, ['lab', '--help'])).toMatch(/^Usage: ringside-lab lab \[options\] \[input\]/);
 });
 
 const PROGRAM = `import { RingsideStore } from 'ringside-lab/keyv';
 import { withCluster } from 'ringside-lab/testing';
-import { create, type ErrorCode, Fault, type Lab, type OperationResult } from 'ringside-lab';
+import { create, type ErrorCode, type Lab, LabError, type OperationResult } from 'ringside-lab';
 const lab: Lab = await create({ nodes: 3, consistency: 'cp' }, { seed: 7 });
 const { outcome, siblings = [] }: OperationResult = await lab.put('cart', ['pen']);
 const stored: readonly string[] = lab.events({ kind: 'VersionStored' }).map(({ kind }) => kind);
@@ -139,13 +137,13 @@ const stored: readonly string[] = lab.events({ kind: 'VersionStored' }).map(({ k
 const refused: unknown = await create({ consistency: 'perhaps' }).catch((thrown: unknown) => thrown);
 // @ts-expect-error: there is no such code
 export const misspelt: ErrorCode = 'bad-confg';
-class OwnError extends Fault {}
-const own: Fault = new OwnError('my-code', 'Programs may use their own codes.');
+class OwnError extends LabError {}
+const own: LabError = new OwnError('my-code', 'Programs may use their own codes.');
 if (own.code !== 'my-code') throw own;
 const store = new RingsideStore(lab);
 await store.set('tool', 'hammer');
 const failure = withCluster({ nodes: 3 }, () => Promise.reject(new Error('no')))().then(() => '', String);
-export const results = [outcome, siblings, stored.length > 0, refused instanceof Fault && refused.code, await store.get('tool'), (await failure).includes('#run=')];
+export const results = [outcome, siblings, stored.length > 0, refused instanceof LabError && refused.code, await store.get('tool'), (await failure).includes('#run=')];
 await lab.close();
 `;
 

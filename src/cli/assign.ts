@@ -1,17 +1,14 @@
 // The `assign` subcommand: verifies an assignment file, prints its link and can write a Gradescope autograder.
 import { readdir, readFile } from 'node:fs/promises';
-import { parseArgs } from 'node:util';
 import { type Zippable, zipSync } from 'fflate';
 import { utf8 } from '../base/bytes';
-import { LabError } from '../base/lab-error';
 import { loopbackWarning } from '../base/loopback-warning';
 import { type Assignment, sumPoints } from '../course/assignments/assignment';
 import { assignmentLink, assignmentText, parseAssignment } from '../course/assignments/assignment-file';
 import { verifyAssignment } from '../course/assignments/verify-assignment';
+import { type assignCommand, DEFAULT_DEADLINE_SECONDS, type OptionsOf } from './command-options';
 import { readText } from './files';
-import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
 import { filesMatching, OutputFiles } from './output-files';
-import type { SubcommandMain } from './subcommand';
 
 /**
  * The autograder's setup script. It installs Node.js if the Docker image lacks a recent version, as the default one
@@ -41,14 +38,7 @@ const EXECUTABLE = { os: 3, attrs: 0o100755 * 2 ** 16 };
 /** The name of a zip's first file begins at byte 30. */
 const AUTOGRADERS = filesMatching('an autograder', /^PK.{28}setup\.sh/s);
 
-export const run: SubcommandMain = async (args, { usage }) => {
-  const { positionals, values } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: { url: { type: 'string', default: 'http://localhost:4173/' }, gradescope: { type: 'string' } },
-  });
-  const [file, extra] = positionals;
-  if (file === undefined || extra !== undefined) throw new LabError('usage', usage);
+export async function run(file: string, values: OptionsOf<typeof assignCommand>): Promise<void> {
   const assignment = parseAssignment(await readText(file));
   const output = await new OutputFiles([file]).reserveIfGiven(values.gradescope, AUTOGRADERS);
   await verifyAssignment(assignment);
@@ -62,7 +52,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   console.error(
     `Wrote ${values.gradescope}. In Gradescope, set the autograder points to ${sumPoints(assignment.items)}.`,
   );
-};
+}
 
 /** Builds the autograder zip. It includes this installation's lib/, so that grading downloads nothing. */
 async function autograderZip(assignment: Assignment): Promise<Uint8Array> {

@@ -35,7 +35,7 @@ async function run(name: string, file: string, ...options: string[]) {
     return undefined as never;
   });
   vi.spyOn(thread, 'spawnThread').mockImplementation((url, given) => spawnThread(bundledThread ?? url, given));
-  await runSubcommand(name, [isAbsolute(file) ? file : casePath(file), ...options], name);
+  await runSubcommand([name, isAbsolute(file) ? file : casePath(file), ...options]);
   return { exit: process.exitCode ?? 0, output: lines.join('\n') };
 }
 

@@ -1,6 +1,5 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 
-import { parseArgs } from 'node:util';
 import { isRecord } from '../base/collections';
 import { LabError } from '../base/lab-error';
 import { countOf } from '../base/text/count-of';
@@ -21,11 +20,11 @@ import { passes } from '../conflicts/checker/verdict';
 import { absentPathsText, modelFor } from '../conflicts/model/declarations';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { type ConflictExport, deletedLeavesText, deletesText, obstacleOf } from '../interop/data/database-export';
+import type { checkMergeCommand, OptionsOf } from './command-options';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
-import { ModuleThread, parseTimeout, requireModuleFile } from './merge-module';
+import { ModuleThread, requireModuleFile } from './merge-module';
 import type { ModuleJob } from './module-jobs';
 import { type OutputFile, OutputFiles, RUN_FILES } from './output-files';
-import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
 const OWN_EXIT_CODES = { good: 0, bad: 1, warning: 3, neutral: 3 } as const;
@@ -73,7 +72,7 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
   const { conflicts, unfinished } = exported;
   const { call, signature, model, json, all } = options;
   const job = { kind: 'list', exportName: options.export, call, input: { conflicts, signature, model } } as const;
-  const verdicts = await checkModule(module, options.timeoutSeconds, job);
+  const verdicts = await checkModule(module, options.timeout, job);
   const summary = listSummary(verdicts, model);
   const groups = groupVerdicts(verdicts);
   const possibleDeletes = exported.deletes?.keys ?? [];
@@ -107,42 +106,24 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
   return listExitCode(verdicts, unfinished);
 }
 
-type Options = Omit<ReturnType<typeof parseOptions>, 'model'> & {
+type GivenOptions = OptionsOf<typeof checkMergeCommand>;
+
+type Options = Omit<GivenOptions, 'model' | 'own'> & {
+  readonly own?: boolean;
+  readonly path: string;
   readonly model: ModelSpec | undefined;
   readonly output: OutputFile | undefined;
 };
 
-function parseOptions(args: readonly string[], usage: string) {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      module: { type: 'string' },
-      couchdb: { type: 'string' },
-      model: { type: 'string' },
-      export: { type: 'string' },
-      call: { type: 'string' },
-      signature: { type: 'string' },
-      own: { type: 'boolean' },
-      accept: { type: 'boolean' },
-      all: { type: 'boolean' },
-      timeout: { type: 'string', default: '10' },
-      json: { type: 'boolean' },
-      save: { type: 'string' },
-      page: { type: 'string' },
-      encoding: { type: 'string' },
-    },
-  });
+function rejectBadCombinations(path: string, values: GivenOptions): void {
   const rejectArguments = (message: string): never => {
-    throw new LabError('bad-arguments', `${message}\n${usage}`);
+    throw new LabError('bad-arguments', message);
   };
   const { module, call, signature, save, couchdb } = values;
-  rejectAddresses(positionals);
-  const [path = '', ...extra] = positionals;
+  rejectAddresses([path]);
   if (couchdb === undefined && path === '') rejectArguments('Name one file to check.');
   if (couchdb !== undefined && (path !== '' || module === undefined || values.accept))
     rejectArguments('--couchdb needs --module, and takes neither a file nor --accept.');
-  if (extra.length > 0) rejectArguments('Name one file to check, and a module with --module.');
   if (module === undefined && values.export !== undefined) rejectArguments('--export needs --module.');
   if (module !== undefined && save !== undefined)
     rejectArguments('--save needs mergeFunction, because nodes cannot load a module.');
@@ -150,12 +131,11 @@ function parseOptions(args: readonly string[], usage: string) {
     rejectArguments('--call names the function and its arguments, so omit --export and --signature.');
   if (values.own && (values.accept || save !== undefined))
     rejectArguments('--own judges only your conflict, so omit --accept and --save.');
-  return { ...values, path, timeoutSeconds: parseTimeout(values.timeout, usage) };
 }
 
 /** Checks the content of a conflict file. Returns the exit code. */
 async function checkConflict(value: unknown, values: Options): Promise<number> {
-  const { module, call, signature, model, save, page, timeoutSeconds } = values;
+  const { module, call, signature, model, save, page, timeout: timeoutSeconds } = values;
   const inputWith = (changes: object) =>
     isRecord(value)
       ? {
@@ -225,11 +205,13 @@ async function checkExport(exported: ConflictExport, options: Options): Promise<
   return code === OWN_EXIT_CODES.good && !hasBase ? OWN_EXIT_CODES.warning : code;
 }
 
-export const run: SubcommandMain = async (args, { usage }) => {
-  const parsed = parseOptions(args, usage);
-  const output = await new OutputFiles([parsed.path, parsed.model]).reserveIfGiven(parsed.save, RUN_FILES);
-  const options = { ...parsed, output, model: await readModelFile(parsed.model, parsed.encoding) };
-  const { couchdb, module = '', path, encoding } = options;
+export async function run(file: string | undefined, given: GivenOptions): Promise<void> {
+  const path = file ?? '';
+  rejectBadCombinations(path, given);
+
+  const output = await new OutputFiles([path, given.model]).reserveIfGiven(given.save, RUN_FILES);
+  const options = { ...given, path, output, model: await readModelFile(given.model, given.encoding) };
+  const { couchdb, module = '', encoding } = options;
   if (couchdb !== undefined) requireModuleFile(module);
 
   const source =
@@ -237,4 +219,4 @@ export const run: SubcommandMain = async (args, { usage }) => {
   process.exitCode = await ('file' in source
     ? checkConflict(source.file, options)
     : checkExport(source.exported, options));
-};
+}

@@ -1,5 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { run } from './lab';
+import { subcommand } from './testing/subcommand';
+
+const run = subcommand('lab');
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -8,7 +10,7 @@ afterEach(() => {
 
 async function outputOf(...options: string[]): Promise<string> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await run(['examples/siblings.json', ...options], { as: 'lab', usage: '' });
+  await run(['examples/siblings.json', ...options]);
   return String(log.mock.lastCall?.[0]);
 }
 

@@ -11,29 +11,25 @@ import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { SETTING_NAMES } from '../protocol/settings';
 import { datacenterText, sidesText } from '../trace/story/statements/traffic-text';
+import type { labCommand, OptionsOf } from './command-options';
 import { type OutputFiles, tablesLike } from './output-files';
-
-interface Options {
-  readonly vary?: readonly string[];
-  readonly seeds?: string;
-  readonly json: boolean;
-  readonly csv?: string;
-}
 
 type Input = Run | DetectedFile | undefined;
 
-const ALLOWED_OPTIONS = ['vary', 'seeds', 'seed', 'json', 'csv', 'encoding'];
+const ALLOWED_OPTIONS = ['vary', 'seeds', 'seed', 'json', 'saveCsv', 'encoding'];
 
 /** Sets the exit code to 1 if no design could run. */
 export async function printComparison(
   input: Input,
   seed: number | undefined,
-  options: Options,
+  options: OptionsOf<typeof labCommand>,
   files: OutputFiles,
 ): Promise<void> {
-  for (const [name, value] of Object.entries(options))
-    if (!ALLOWED_OPTIONS.includes(name) && value !== false && String(value) !== '')
-      throw new LabError('usage', `--${name} applies to a single run, so it cannot be used in a comparison.`);
+  const other = Object.keys(options).find((name) => !ALLOWED_OPTIONS.includes(name));
+  if (other !== undefined) {
+    const option = `--${other.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+    throw new LabError('usage', `${option} applies to a single run, so it cannot be used in a comparison.`);
+  }
 
   const given = readInput(input);
   const scenario = seed === undefined ? given.scenario : { ...given.scenario, seed };
@@ -51,11 +47,11 @@ export async function printComparison(
   console.log(
     options.json ? JSON.stringify(reportOf(comparison, results), undefined, 2) : comparisonText(comparison, summary),
   );
-  if (options.csv === undefined) return;
+  if (options.saveCsv === undefined) return;
 
   // The header row names the figures that were measured, so the file cannot be reserved earlier.
   const table = comparisonCsv(summary, seedsOf(comparison));
-  const output = await files.reserve(options.csv, tablesLike('a table of a comparison', table));
+  const output = await files.reserve(options.saveCsv, tablesLike('a table of a comparison', table));
   await output.write(table);
 }
 

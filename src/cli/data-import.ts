@@ -23,7 +23,7 @@ export interface DataOptions {
   readonly encoding?: string | undefined;
   readonly format?: string | undefined;
   /** The name of the CSV column that contains the keys. */
-  readonly key?: string | undefined;
+  readonly keyColumn?: string | undefined;
   readonly header?: string | undefined;
   readonly numbers?: string | undefined;
 }
@@ -85,7 +85,7 @@ export const parseDataFile = (path: string, file: DataFile, options: DataOptions
     ...file.read(importOptions(file, options)),
   }));
 
-function importOptions(file: DataFile, { key, header, numbers }: DataOptions): ImportOptions {
+function importOptions(file: DataFile, { keyColumn: key, header, numbers }: DataOptions): ImportOptions {
   if (header !== undefined && !/^\d{1,6}$/.test(header))
     throw new LabError('usage', '--header takes the number of the header row, or 0 for none');
   const chosen = NUMBERS.find((one) => one === numbers);

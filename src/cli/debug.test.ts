@@ -7,7 +7,6 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
@@ -20,10 +19,8 @@ const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
 let command = '';
 
 beforeAll(async () => {
-  const { folder, file, remove } = await bundleModule('debug');
-  command = join(folder, 'command.js');
-  const main = `import { run } from '${pathToFileURL(file)}'; await run(process.argv.slice(2), { usage: '' });`;
-  writeFileSync(command, main);
+  const { folder, file, remove } = await bundleModule('ringside-lab');
+  command = file;
   mkdirSync(join(folder, 'dist'));
   writeFileSync(join(folder, 'dist', 'index.html'), 'the page');
   return remove;
@@ -39,7 +36,7 @@ function start(files: Readonly<Record<string, string>>, ...args: string[]) {
   };
   for (const [path, content] of Object.entries(files)) write(path, content);
 
-  const child = execa(process.execPath, [command, ...args, '--port', '0'], { cwd: folder, reject: false });
+  const child = execa(process.execPath, [command, 'debug', ...args, '--port', '0'], { cwd: folder, reject: false });
   onTestFinished(async () => {
     child.kill();
     await child;

@@ -1,47 +1,32 @@
 // The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
-import { parseArgs } from 'node:util';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { validateCall } from '../conflicts/calls/module-run';
 import { parseMergeCheck } from '../conflicts/checker/check-input';
+import type { debugCommand, OptionsOf } from './command-options';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { type DebugData, debugServer } from './debug-server';
 import { pageFolder } from './installed-page';
-import { parseTimeout, requireModuleFile } from './merge-module';
-import { openInBrowser, pageOptions } from './page.mjs';
+import { requireModuleFile } from './merge-module';
+import { openInBrowser } from './page.mjs';
 import { serve } from './serve.mjs';
-import type { SubcommandMain } from './subcommand';
 import { WatchedModule } from './watched-module';
 
 /** Loading may take this many times as long as a call. */
 const LOAD_FACTOR = 3;
 const MIN_LOAD_SECONDS = 30;
 
-export const run: SubcommandMain = async (args, { usage }) => {
-  const text = { type: 'string' } as const;
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      call: text,
-      couchdb: text,
-      model: text,
-      timeout: { ...text, default: '10' },
-      port: text,
-      encoding: text,
-      open: { type: 'boolean' },
-    },
-  });
-  rejectAddresses(positionals);
-  const [path, conflictPath, ...extra] = positionals;
-  if (path === undefined || path.endsWith('.json') || extra.length > 0)
-    throw new LabError('usage', `Name the file with your function, and then at most one conflict file.\n${usage}`);
-  const page = pageOptions(values.port === undefined ? [] : [`--port=${values.port}`]);
-  if (page === undefined) throw new LabError('usage', `--port must be from 0 (any free port) to 65535.\n${usage}`);
+export async function run(
+  path: string,
+  conflictPath: string | undefined,
+  values: OptionsOf<typeof debugCommand>,
+): Promise<void> {
+  rejectAddresses([path, conflictPath ?? '']);
+  if (path.endsWith('.json'))
+    throw new LabError('usage', 'Name the file with your function, and then at most one conflict file.');
 
-  const { call, couchdb } = values;
+  const { call, couchdb, timeout: timeoutSeconds } = values;
   if (couchdb !== undefined && conflictPath !== undefined)
-    throw new LabError('usage', `Give either a conflict file or --couchdb.\n${usage}`);
-  const timeoutSeconds = parseTimeout(values.timeout, usage);
+    throw new LabError('usage', 'Give either a conflict file or --couchdb.');
   requireModuleFile(path);
   if (call !== undefined) validateCall(call);
   const readModel = () => readModelFile(values.model, values.encoding);
@@ -76,7 +61,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   }
 
   const { pagePath, singleUsePath, intercept } = debugServer({ path, module, call, readConflict });
-  const { port } = await serve(pageFolder(), page.port, undefined, { intercept }).catch((thrown: unknown) => {
+  const { port } = await serve(pageFolder(), values.port, undefined, { intercept }).catch((thrown: unknown) => {
     throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
   });
   const address = `http://localhost:${port}${pagePath}`;
@@ -84,4 +69,4 @@ export const run: SubcommandMain = async (args, { usage }) => {
   // Other users of this computer can read the browser's command line, so that must not have the token.
   if (values.open === true) openInBrowser(`http://localhost:${port}${singleUsePath()}`);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());
-};
+}

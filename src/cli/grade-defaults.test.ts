@@ -1,9 +1,11 @@
 // Grading changes only this assignment's grades, counts a student's best work, and shows flags only to the teacher.
 import { describe, expect, it } from 'vitest';
-import { run as assign } from './assign';
-import { run as grade } from './grade';
 import { commandFolder } from './testing/command-folder';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
+import { subcommand } from './testing/subcommand';
+
+const assign = subcommand('assign');
+const grade = subcommand('grade');
 
 const GRADE = './work --assignment ./assignment.json --save ./grades.csv';
 

@@ -8,7 +8,8 @@ import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
 import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
-import { runGrade } from './grade';
+import { gradeCommand } from './command-options';
+import { run } from './grade';
 
 // Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.
 const outcomes = new Map<string, Promise<Outcome>>();
@@ -33,7 +34,9 @@ const readTable = (name: string) =>
   Papa.parse<Record<string, string>>(readFileSync(join(folder, name), 'utf8').trimEnd(), { header: true }).data;
 
 async function grade(...args: string[]) {
-  await runGrade([...args, '--save', join(folder, 'grades.csv')], '', cachingPool);
+  await gradeCommand()
+    .action((files, options) => run(files, options, cachingPool))
+    .parseAsync([...args, '--save', join(folder, 'grades.csv')], { from: 'user' });
   return readTable('grades.csv');
 }
 

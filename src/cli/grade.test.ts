@@ -7,10 +7,11 @@ import { utf8 } from '../base/bytes';
 import { fixturePath } from '../base/testing/fixtures';
 import { assignmentText } from '../course/assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../course/assignments/testing/simulated-students';
-import { run } from './grade';
 import { readUploads } from './grade-input';
+import { subcommand } from './testing/subcommand';
 
-const called = { as: 'grade', usage: 'usage' };
+const run = subcommand('grade');
+
 let folder = '';
 
 beforeEach(() => {
@@ -31,12 +32,12 @@ function write(name: string, content: string | Uint8Array): string {
 
 async function rowsOf(...args: string[]): Promise<readonly string[]> {
   const table = join(folder, 'grades.csv');
-  await run([...args, '--save', table], called);
+  await run([...args, '--save', table]);
   return readFileSync(table, 'utf8').trim().split('\n').slice(1);
 }
 
 it('the grade command lists every result file in a folder, and fails if none is readable', async () => {
-  await expect(run([folder], called)).rejects.toThrow(`No results found in ${folder}`);
+  await expect(run([folder])).rejects.toThrow(`No results found in ${folder}`);
   const paths = ['ann.JSON', 'bob.json', 'cy.json.txt'].map((name) => write(name, 'nothing'));
   write('notes.txt', 'nothing');
   expect((await rowsOf(folder)).map((row) => row.split(',')[0])).toEqual(paths);
@@ -92,7 +93,7 @@ it('the grade command writes partial results for Gradescope when it runs out of 
   mkdirSync(join(folder, 'submission'));
   write('submission/work.json', slow);
   const options = ['--assignment', write('quorums.json', assignmentText(assignment)), '--deadline', '1'];
-  await run([...options, '--gradescope', folder], called);
+  await run([...options, '--gradescope', folder]);
   expect(JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'))).toMatchObject({
     score: 1,
     tests: [{ score: 1 }, { score: 0, output: expect.stringContaining('ran out of time') }],
@@ -105,7 +106,7 @@ it('Gradescope hides the result of a problem with withheld answers until the gra
   mkdirSync(join(folder, 'submission'));
   write('submission/work.json', solvedSubmission(assignment, 'Ann', 'a'));
 
-  await run(['--assignment', write('quorums.json', assignmentText(assignment)), '--gradescope', folder], called);
+  await run(['--assignment', write('quorums.json', assignmentText(assignment)), '--gradescope', folder]);
 
   const { tests } = JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'));
   expect([tests[0].visibility, tests[1].visibility]).toEqual([undefined, 'after_published']);

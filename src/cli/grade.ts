@@ -1,7 +1,5 @@
 // The `grade` subcommand: replays students' work and writes the grades as CSV.
 
-import { availableParallelism } from 'node:os';
-import { parseArgs } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { LabError } from '../base/lab-error';
 import { formatOf } from '../base/text/parse-file';
@@ -9,7 +7,6 @@ import type { Assignment } from '../course/assignments/assignment';
 import { parseAssignment } from '../course/assignments/assignment-file';
 import type { JobRunner } from '../course/grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
-import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
 import { gradebookToShow } from '../interop/gradebook/anonymity';
 import { answersText } from '../interop/gradebook/answers-report';
 import {
@@ -24,12 +21,12 @@ import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/g
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
 import { editSheet, parseSheet, type Sheet, sheetError } from '../interop/gradebook/sheet';
+import type { gradeCommand, OptionsOf } from './command-options';
 import { readBytes, readText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
-import { DEFAULT_DEADLINE_SECONDS, gradeForGradescope } from './gradescope';
+import { gradeForGradescope } from './gradescope';
 import { filesMatching, type OutputFile, OutputFiles, tablesLike } from './output-files';
-import type { SubcommandMain } from './subcommand';
 import { stripControlCharacters } from './terminal';
 
 const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
@@ -52,65 +49,38 @@ const ANSWER_FILES = filesMatching('a report of answers', /^Assignment: .*\n\n(S
 
 const SEPARATORS = new Map(Object.entries({ comma: ',', semicolon: ';', tab: '\t' }));
 
-function parseGradeArguments(args: readonly string[]) {
-  const { positionals, values } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      save: { type: 'string' },
-      separator: { type: 'string' },
-      'decimal-comma': { type: 'boolean' },
-      encoding: { type: 'string' },
-      assignment: { type: 'string' },
-      sheet: { type: 'string' },
-      column: { type: 'string' },
-      maximum: { type: 'string' },
-      'keep-grades': { type: 'boolean' },
-      'replace-grades': { type: 'boolean' },
-      files: { type: 'string' },
-      answers: { type: 'string' },
-      gradescope: { type: 'string' },
-      'all-seeds': { type: 'boolean' },
-      jobs: { type: 'string', default: String(availableParallelism()) },
-      timeout: { type: 'string', default: String(DEFAULT_TIMEOUT_SECONDS) },
-      deadline: { type: 'string', default: String(DEFAULT_DEADLINE_SECONDS) },
-    },
-  });
+type Options = OptionsOf<typeof gradeCommand>;
 
-  const { separator = values['decimal-comma'] ? ';' : ',' } = values;
-  return { positionals, values: { ...values, separator: SEPARATORS.get(separator.toLowerCase()) ?? separator } };
+interface Arguments {
+  readonly positionals: readonly string[];
+  readonly values: Options & { readonly separator: string };
 }
 
-type Arguments = ReturnType<typeof parseGradeArguments>;
+export async function run(positionals: readonly string[], given: Options, createPool = threadPool): Promise<void> {
+  const { separator = given.decimalComma ? ';' : ',' } = given;
+  const values = { ...given, separator: SEPARATORS.get(separator.toLowerCase()) ?? separator };
+  const parsed = { positionals, values };
 
-export const run: SubcommandMain = (args, { usage }) => runGrade(args, usage, threadPool);
-
-export async function runGrade(args: readonly string[], usage: string, createPool: typeof threadPool): Promise<void> {
-  const parsed = parseGradeArguments(args);
-  const { positionals, values } = parsed;
-  if (positionals.length === 0 && values.gradescope === undefined) throw new LabError('usage', usage);
+  if (positionals.length === 0 && values.gradescope === undefined)
+    throw new LabError('usage', 'Name the files, folders or zips to grade. Add --help to see the options.');
   if (![...SEPARATORS.values()].includes(values.separator))
-    throw new LabError('usage', `--separator takes a comma, a semicolon or a tab. ${usage}`);
-  for (const option of ['jobs', 'timeout', 'deadline'] as const)
-    if (!/^[1-9]\d{0,5}$/.test(values[option]))
-      throw new LabError('usage', `--${option} takes a whole number from 1 to 999999.`);
+    throw new LabError('usage', '--separator takes a comma, a semicolon or a tab.');
   if (values.maximum !== undefined && parseMaximum(values.maximum) === undefined)
     throw new LabError('usage', '--maximum takes a positive number, such as 100.');
-  for (const option of ['maximum', 'keep-grades', 'replace-grades'] as const)
-    if (values[option] !== undefined && values.sheet === undefined)
-      throw new LabError('usage', `--${option} requires --sheet. ${usage}`);
-  if (values['keep-grades'] && values['replace-grades'])
+  if (values.sheet === undefined && (values.maximum ?? values.keepGrades ?? values.replaceGrades) !== undefined)
+    throw new LabError('usage', '--maximum, --keep-grades and --replace-grades require --sheet.');
+  if (values.keepGrades && values.replaceGrades)
     throw new LabError('usage', 'Give either --keep-grades or --replace-grades.');
 
-  const pool = createPool(Number(values.jobs), Number(values.timeout));
+  const pool = createPool(values.jobs, values.timeout);
   if (values.assignment === undefined) {
     const option = ASSIGNMENT_OPTIONS.find((name) => values[name] !== undefined);
-    if (option !== undefined) throw new LabError('usage', `--${option} requires --assignment. ${usage}`);
+    if (option !== undefined) throw new LabError('usage', `--${option} requires --assignment.`);
     return gradeResults(parsed, pool);
   }
   const assignment = parseAssignment(await readText(values.assignment));
   if (values.gradescope === undefined) return gradeAssignment(assignment, parsed, pool);
-  const limits = { timeoutSeconds: Number(values.timeout), deadlineSeconds: Number(values.deadline) };
+  const limits = { timeoutSeconds: values.timeout, deadlineSeconds: values.deadline };
   return gradeForGradescope(assignment, values.gradescope, limits);
 }
 
@@ -162,10 +132,10 @@ async function gradeAssignment(
   const answersFile = await files.reserveIfGiven(values.answers, ANSWER_FILES);
 
   const roster = buildRoster(assignment, await readUploads(positionals, values));
-  const graded = await gradeClass(assignment, roster, pool, values['all-seeds']);
+  const graded = await gradeClass(assignment, roster, pool, values.allSeeds);
   const gradebook = gradebookToShow(graded, target?.sheet);
 
-  await writeTable(gradesCsv(gradebook, values.separator, values['decimal-comma'] ? ',' : '.'), gradesFile);
+  await writeTable(gradesCsv(gradebook, values.separator, values.decimalComma ? ',' : '.'), gradesFile);
   if (filesFile !== undefined) await writeTable(filesCsv(gradebook, values.separator), filesFile);
   await answersFile?.write(answersText(gradebook));
   printGradingSummary(gradebook);
@@ -183,7 +153,7 @@ interface SheetTarget {
 async function openSheet(
   source: string,
   { title }: Assignment,
-  values: Arguments['values'],
+  values: Options,
   files: OutputFiles,
 ): Promise<SheetTarget> {
   const sheet = parseSheet(await readBytes(source), values.encoding);
@@ -197,10 +167,10 @@ async function openSheet(
 async function writeSheet(
   { sheet, column, path, output }: SheetTarget,
   graded: Gradebook,
-  values: Arguments['values'],
+  values: Options,
 ): Promise<void> {
   const maximum = parseMaximum(values.maximum ?? '');
-  const keepsGrade = values['replace-grades'] ? undefined : () => true;
+  const keepsGrade = values.replaceGrades ? undefined : () => true;
   const { text, filled, unchanged, differences, notes } = fillSheet(sheet, column, graded, { maximum, keepsGrade });
 
   const isStated = statesMaximum(sheet, column);

@@ -30,9 +30,6 @@ const PLAIN_TEXT = { output_format: 'text', test_output_format: 'text', test_nam
 /** Gradescope then shows what the autograder prints only to the course's staff. */
 const HIDDEN_LOG = { stdout_visibility: 'hidden' };
 
-/** Stays below 600 s, after which Gradescope by default stops an autograder and scores everything 0. */
-export const DEFAULT_DEADLINE_SECONDS = 540;
-
 const OUT_OF_TIME: Outcome = {
   status: 'ungraded',
   reason: 'The autograder ran out of time before it could replay this item. Ask your teacher to grade it.',

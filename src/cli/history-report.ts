@@ -14,8 +14,8 @@ import type { Execution } from '../interop/histories/space-time';
 import { withPathInErrors } from './data-import';
 
 interface HistoryOptions {
-  readonly json: boolean;
-  readonly check: boolean;
+  readonly json?: boolean;
+  readonly check?: boolean;
   readonly initial?: string | undefined;
   readonly budget?: string | undefined;
 }

@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
-import { run } from './lab';
+import { subcommand } from './testing/subcommand';
+
+const run = subcommand('lab');
 
 interface Case {
   readonly file: string;
@@ -26,10 +28,7 @@ const CASES: Case[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8')
 async function runLab(...args: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
-    await run(
-      args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)),
-      { as: 'lab', usage: '' },
-    );
+    await run(args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)));
     return { exit: process.exitCode ?? 0, output: log.mock.calls.join('\n') };
   } finally {
     log.mockRestore();

@@ -2,16 +2,14 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LabError, thrownMessage } from '../base/lab-error';
-import { pageOptions, servePage } from './page.mjs';
-import type { SubcommandMain } from './subcommand';
+import type { OptionsOf, pageCommand } from './command-options';
+import { servePage } from './page.mjs';
 
 export const pageFolder = (): string =>
   join(dirname(fileURLToPath(import.meta.resolve('ringside-lab/package.json'))), 'dist');
 
-export const run: SubcommandMain = async (args, { usage }) => {
-  const options = pageOptions([...args]);
-  if (options === undefined) throw new LabError('usage', `${usage}, where N is from 0 (any free port) to 65535.`);
+export async function run(options: OptionsOf<typeof pageCommand>): Promise<void> {
   await servePage(pageFolder(), options).catch((thrown: unknown) => {
     throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
   });
-};
+}

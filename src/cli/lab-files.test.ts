@@ -3,8 +3,10 @@ import { readFileSync, truncateSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { TRACE_LIMITS } from '../trace/log/trace-log';
-import { run as lab } from './lab';
 import { commandFolder } from './testing/command-folder';
+import { subcommand } from './testing/subcommand';
+
+const lab = subcommand('lab');
 
 const CONFLICT = { base: { stock: 10 }, local: { stock: 7 }, remote: { stock: 12 } };
 const script = (...steps: object[]): string => JSON.stringify({ config: { nodes: 3 }, steps });

@@ -10,6 +10,7 @@ import { EXPORT_FORMATS, type ExportFormat, exportTrace } from '../interop/expor
 import type { ObservableLab } from '../lab/api/lab-api';
 import { captureRun, serialiseRun } from '../lab/runs/run-file';
 import type { LabEvent } from '../trace/events/event';
+import type { labCommand, OptionsOf } from './command-options';
 import type { EventRecorder } from './event-recorder';
 import {
   type FileKind,
@@ -30,8 +31,8 @@ const histories = (name: string, operation: string): FileKind =>
 const FILE_KINDS = {
   save: RUN_FILES,
   lesson: ringsideFiles('a lesson', 'lesson'),
-  'keys-csv': tablesLike('a table of keys', keysAsCsv([])),
-  'keys-json': ringsideFiles('a JSON export of keys', 'data'),
+  keysCsv: tablesLike('a table of keys', keysAsCsv([])),
+  keysJson: ringsideFiles('a JSON export of keys', 'data'),
   csv: REQUEST_TABLES,
   'decimal-comma-csv': REQUEST_TABLES,
   perfetto: filesMatching('a Perfetto trace', /^\{"displayTimeUnit":"ms","traceEvents":/),
@@ -52,8 +53,9 @@ export type LabOutputs = ReadonlyMap<OutputOption, OutputFile>;
 /** Rejects with LabError `not-written`. */
 export async function reserveLabOutputs(
   files: OutputFiles,
-  paths: Readonly<Partial<Record<OutputOption, string>>>,
+  options: OptionsOf<typeof labCommand>,
 ): Promise<LabOutputs> {
+  const paths = { ...options, csv: options.saveCsv, 'decimal-comma-csv': options.decimalCommaCsv };
   const outputs = new Map<OutputOption, OutputFile>();
   for (const option of Object.keys(FILE_KINDS) as OutputOption[]) {
     const path = paths[option];
@@ -72,8 +74,8 @@ export async function writeLabOutputs(lab: ObservableLab, recorder: EventRecorde
   await outputs.get('save')?.write(serialiseRun(await captureRun(lab)));
   await outputs.get('lesson')?.write(`${JSON.stringify(await lesson(), undefined, 2)}\n`);
   for (const format of formats) await outputs.get(format)?.write(await exportTrace(format, events, Date.now()));
-  await outputs.get('keys-csv')?.write(keysAsCsv(await storedKeys()));
-  await outputs.get('keys-json')?.write(keysAsJson(await storedKeys()));
+  await outputs.get('keysCsv')?.write(keysAsCsv(await storedKeys()));
+  await outputs.get('keysJson')?.write(keysAsJson(await storedKeys()));
 }
 
 function eventsToExport(recorder: EventRecorder): readonly LabEvent[] {

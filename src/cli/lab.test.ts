@@ -5,7 +5,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { assert } from '../base/assert';
 import { encodeLessonLink } from '../lab/runs/run-link';
 import * as invariants from '../protocol/versions/invariants';
-import { run } from './lab';
+import { subcommand } from './testing/subcommand';
+
+const run = subcommand('lab');
 
 const folder = mkdtempSync(join(tmpdir(), 'ringside-lesson-'));
 const lessonFile = join(folder, 'lesson.json');
@@ -17,7 +19,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-async function outputOf(confirm: string, csvOption = '--csv'): Promise<readonly string[]> {
+async function outputOf(confirm: string): Promise<readonly string[]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const ask = {
     question: 'Who has it?',
@@ -30,7 +32,7 @@ async function outputOf(confirm: string, csvOption = '--csv'): Promise<readonly 
   const step = { ask, do: [{ put: ['cart', 'pen'], as: 'first' }], say: '{first.value} is there.', confirm: [confirm] };
   const words = { name: 'one', title: 'One', about: 'It', part: 'Mine', minutes: 1, try: 'Go on.' };
   writeFileSync(lessonFile, JSON.stringify({ format: 'ringside-lesson', version: 1, ...words, steps: [step] }));
-  await run([lessonFile, csvOption, tableFile], { as: 'lab', usage: '' });
+  await run([lessonFile, '--save-csv', tableFile]);
   return log.mock.calls.map(([line]) => String(line));
 }
 
@@ -42,7 +44,7 @@ test('the lab command prints a lesson’s question and answer, and exits with 1 
   expect(process.exitCode).toBeUndefined();
   expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
   rmSync(tableFile);
-  expect(await outputOf('not first.ok', '--save-csv')).toContain('✗ not first.ok: it is false');
+  expect(await outputOf('not first.ok')).toContain('✗ not first.ok: it is false');
   expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
   expect(process.exitCode).toBe(1);
 });
@@ -53,9 +55,9 @@ test('the lab command opens a lesson link, and rejects a link that holds neither
   const link = `http://localhost:4173/#${encodeLessonLink(readFileSync(lessonFile, 'utf8'))}`;
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   log.mockClear();
-  await run([link], { as: 'lab', usage: '' });
+  await run([link]);
   expect(log.mock.calls.map(([line]) => line)).toContain('pen is there.');
-  await expect(run(['http://localhost:4173/'], { as: 'lab', usage: '' })).rejects.toThrow('contains no run');
+  await expect(run(['http://localhost:4173/'])).rejects.toThrow('contains no run');
 });
 
 test('the lab command reports the path and the reason when a file cannot be written', async () => {
@@ -64,7 +66,7 @@ test('the lab command reports the path and the reason when a file cannot be writ
   const script = join(folder, 'script.json');
   writeFileSync(script, '{"steps":[]}');
   const nowhere = join(folder, 'none', 'run.json');
-  await expect(run([script, '--save', nowhere], { as: 'lab', usage: '' })).rejects.toThrow(
+  await expect(run([script, '--save', nowhere])).rejects.toThrow(
     `${nowhere} cannot be written: there is no such folder.`,
   );
 });
@@ -75,7 +77,7 @@ test('the lab command imports data before running the script, and exports the st
   const [script, people, out] = ['script.json', 'people.csv', 'out.json'].map((name) => join(folder, name));
   writeFileSync(script ?? '', '{"steps":[{"put":["u1","x"],"client":"import"}]}');
   writeFileSync(people ?? '', 'name;ID;Ort\nZoë;u1;\nJo;u2;Köln\n;;\nAl;;Ulm\n');
-  await run([script ?? '', '--data', people ?? '', '--key', 'id', '--keys-json', out ?? ''], { as: 'lab', usage: '' });
+  await run([script ?? '', '--data', people ?? '', '--key-column', 'id', '--keys-json', out ?? '']);
   const { keys } = JSON.parse(readFileSync(out ?? '', 'utf8'));
   expect(keys).toEqual([
     { key: 'u1', value: 'x' },
@@ -84,21 +86,18 @@ test('the lab command imports data before running the script, and exports the st
   const lines = log.mock.calls.map(([line]) => String(line));
   expect(lines.slice(0, 2)).toEqual(['people.csv: 2 keys put, 1 skipped', '  row 5: it has no key']);
   writeFileSync(script ?? '', '{"cart:1":["pen"]}');
-  await expect(run([script ?? ''], { as: 'lab', usage: '' })).rejects.toThrow(`For keys and values: --data ${script}`);
-  for (const option of ['--key', '--key-column'])
-    await expect(run([people ?? '', option, 'Id-Nr'], { as: 'lab', usage: '' })).rejects.toThrow(
-      'it has no column “Id-Nr”',
-    );
+  await expect(run([script ?? ''])).rejects.toThrow(`For keys and values: --data ${script}`);
+  await expect(run([people ?? '', '--key-column', 'Id-Nr'])).rejects.toThrow('it has no column “Id-Nr”');
 });
 
 test('the lab command prints the beats of a run with --story, as text and as JSON', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await run(['examples/hinted-handoff.json', '--story'], { as: 'lab', usage: '' });
+  await run(['examples/hinted-handoff.json', '--story']);
   const lines = log.mock.calls.map(([line]) => String(line));
   expect(lines).toContainEqual(
     expect.stringMatching(/^ +[\d.]+ s {2}n\d has acknowledged the hint, so n\d deletes it\.$/),
   );
-  await run(['examples/hinted-handoff.json', '--story', '--json'], { as: 'lab', usage: '' });
+  await run(['examples/hinted-handoff.json', '--story', '--json']);
   const { story } = JSON.parse(String(log.mock.lastCall?.[0]));
   expect(
     story.flatMap(({ text, detail = [] }: { text: string; detail?: string | string[] }) => [text, detail].flat()),
@@ -113,11 +112,11 @@ test('a failed assertion of a node fails the lab command, with the seed and a li
   mkdirSync(folder, { recursive: true });
   writeFileSync(script, '{ "seed": 41, "steps": [{ "put": ["cart", "pen"] }] }');
 
-  await run([script], { as: 'lab', usage: '' });
+  await run([script]);
   expect(process.exitCode).toBe(1);
 
   const report = /has stopped: .*“planted”.*seed 41.*\nReplay this run: (\S+)$/;
   const [, link = ''] = report.exec(error.mock.lastCall?.[0]) ?? [];
-  await run([link], { as: 'lab', usage: '' });
+  await run([link]);
   expect(error.mock.calls).toEqual([[expect.stringMatching(report)], [expect.stringMatching(report)]]);
 });

@@ -1,13 +1,9 @@
 // The `lab` subcommand: runs a script, replays a saved run or prints a lesson, all in this process. With --check it
 // exits non-zero if the run violates a guarantee of its settings.
 
-import { existsSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 import { linkedComparisonText } from '../analysis/comparison/experiments';
 import { LabError } from '../base/lab-error';
-import { RENAMED_LESSONS } from '../course/content/lessons/former-names';
-import { EXPORT_FORMATS, EXPORTERS, type ExportFormat } from '../interop/exporters/exporters';
+import { EXPORT_FORMATS, EXPORTERS } from '../interop/exporters/exporters';
 import type { DetectedFile } from '../interop/files/detect-file';
 import type { Lab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
@@ -24,6 +20,7 @@ import { RECORD_EVENTS } from '../trace/projections/records';
 import type { Beat } from '../trace/story/beat';
 import { beatsOf } from '../trace/story/story';
 import { momentText, timeSpanText } from '../trace/text/units';
+import type { labCommand, OptionsOf } from './command-options';
 import { printComparison } from './compare';
 import {
   type Data,
@@ -35,72 +32,25 @@ import {
 } from './data-import';
 import { EventRecorder } from './event-recorder';
 import { printHistoryReport } from './history-report';
-import { reserveLabOutputs, writeLabOutputs } from './lab-outputs';
+import { type LabOutputs, reserveLabOutputs, writeLabOutputs } from './lab-outputs';
 import { OutputFiles } from './output-files';
 import { type PlayResult, playLesson } from './play-lesson';
-import type { SubcommandMain } from './subcommand';
 import { printWarning } from './terminal';
 import { explain } from './why';
 
-/** The export options, such as `--csv FILE` and `--perfetto FILE`. */
-const EXPORTS = Object.fromEntries(EXPORT_FORMATS.map((kind) => [kind, { type: 'string' }])) as Record<
-  ExportFormat,
-  { readonly type: 'string' }
->;
+type Options = OptionsOf<typeof labCommand>;
 
-function parseArguments(args: readonly string[]) {
-  const { positionals, values: given } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      seed: { type: 'string' },
-      vary: { type: 'string', multiple: true },
-      seeds: { type: 'string' },
-      json: { type: 'boolean', default: false },
-      check: { type: 'boolean', default: false },
-      story: { type: 'boolean', default: false },
-      why: { type: 'string', multiple: true },
-      encoding: { type: 'string' },
-      data: { type: 'string', multiple: true, default: [] },
-      format: { type: 'string' },
-      initial: { type: 'string' },
-      budget: { type: 'string' },
-      key: { type: 'string' },
-      'key-column': { type: 'string' },
-      header: { type: 'string' },
-      numbers: { type: 'string' },
-      'keys-csv': { type: 'string' },
-      'keys-json': { type: 'string' },
-      save: { type: 'string' },
-      'save-csv': { type: 'string' },
-      ...EXPORTS,
-      lesson: { type: 'string' },
-    },
-  });
-  const { 'save-csv': csvFile, ...values } = given;
-  if (csvFile !== undefined) values.csv = csvFile;
-  if (values['key-column'] !== undefined) values.key = values['key-column'];
-  return { positionals, values };
-}
+export async function run(path: string | undefined, values: Options): Promise<void> {
+  const { seed: givenSeed, data: dataPaths = [] } = values;
+  if (path === undefined && dataPaths.length === 0)
+    throw new LabError('usage', 'Name a script, lesson, run, link or data file. Add --help to see the options.');
 
-export const run: SubcommandMain = async (args, { usage }) => {
-  const { positionals, values } = parseArguments(args);
-  const [path] = positionals;
-  if (positionals.length + values.data.length === 0) throw new LabError('usage', usage);
-  if (positionals.length > 1)
-    throw new LabError(
-      'usage',
-      `Pass one script, run, lesson or link at a time, and each data file with --data. ${usage}`,
-    );
-  if (values.seed !== undefined && !/^-?\d+$/.test(values.seed))
-    throw new LabError('usage', `--seed takes a whole number. ${usage}`);
-  const givenSeed = values.seed === undefined ? undefined : Number(values.seed);
   const linked = path === undefined ? undefined : decodeRunLink(path);
   const file = path === undefined || linked !== undefined ? undefined : await loadInput(path, values);
   const isComparison = file?.is === 'comparison' || (values.vary ?? values.seeds) !== undefined;
   if (values.why !== undefined && (isComparison || file?.is === 'history'))
     throw new LabError('usage', '--why explains one run. It cannot be used with a comparison or a history.');
-  const files = new OutputFiles([path && resolveRenamedPath(path), ...values.data]);
+  const files = new OutputFiles([path, ...dataPaths]);
   if (isComparison) {
     await printComparison(linked ?? file, givenSeed, values, files);
     return;
@@ -110,7 +60,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     return;
   }
   const outputs = await reserveLabOutputs(files, values);
-  const recorder = new EventRecorder(eventsNeededBy(values));
+  const recorder = new EventRecorder(eventsNeededBy(outputs, values));
   const { lab, saved, data, lines, hasFailed } = await playInput(
     { path, linked, file },
     { givenSeed, recorder },
@@ -165,11 +115,11 @@ export const run: SubcommandMain = async (args, { usage }) => {
     );
   for (const line of report === undefined ? [] : formatCheckReport(report)) console.log(line);
   for (const [i, { text }] of why?.entries() ?? []) console.log(`${report || story || i > 0 ? '\n' : ''}${text}`);
-};
+}
 
 /** Selects the events from which the requested exports and story are made. */
-function eventsNeededBy(values: ReturnType<typeof parseArguments>['values']): (event: LabEvent) => boolean {
-  const reads = EXPORT_FORMATS.flatMap((format) => (values[format] === undefined ? [] : EXPORTERS[format].reads));
+function eventsNeededBy(outputs: LabOutputs, values: Options): (event: LabEvent) => boolean {
+  const reads = EXPORT_FORMATS.flatMap((format) => (outputs.has(format) ? EXPORTERS[format].reads : []));
   if (values.story || reads.some((part) => part !== 'requests')) return () => true;
   return ({ kind }) => reads.length > 0 && RECORD_EVENTS.has(kind);
 }
@@ -203,35 +153,7 @@ async function loadInput(path: string, options: DataOptions): Promise<DetectedFi
       'no-run',
       `${path} contains no run: copy the whole link, in quotes, including the part after #.`,
     );
-  return readInputFile(resolveRenamedPath(path), options);
-}
-
-/** Former names of the files that ship with Ringside, by folder. */
-const RENAMED_FILES: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map([
-  ['lessons', RENAMED_LESSONS],
-  [
-    'examples',
-    new Map([
-      ['two-truths', 'siblings'],
-      ['a-neighbour-keeps-it', 'hinted-handoff'],
-      ['lost-by-the-clock', 'last-write-wins'],
-      ['refused', 'minority-partition'],
-      ['come-and-go', 'adding-and-removing-nodes'],
-    ]),
-  ],
-]);
-
-/** Maps the former path of a renamed example or built-in lesson to its current path, unless the former file exists. */
-function resolveRenamedPath(path: string): string {
-  const folder = dirname(path);
-  const name = RENAMED_FILES.get(basename(resolve(folder)))?.get(basename(path, '.json'));
-  if (name === undefined || existsSync(path)) return path;
-  const renamed = join(folder, `${name}.json`);
-  return existsSync(renamed) ? renamed : path;
-}
-
-interface InputOptions extends DataOptions {
-  readonly data: readonly string[];
+  return readInputFile(path, options);
 }
 
 interface Input {
@@ -245,12 +167,8 @@ interface PlayOptions {
   readonly recorder: EventRecorder;
 }
 
-async function playInput(
-  { path, linked, file }: Input,
-  options: PlayOptions,
-  given: InputOptions,
-): Promise<PlayResult> {
-  const data = await Promise.all(given.data.map((file) => readDataFile(file, given)));
+async function playInput({ path, linked, file }: Input, options: PlayOptions, given: Options): Promise<PlayResult> {
+  const data = await Promise.all((given.data ?? []).map((file) => readDataFile(file, given)));
   if (path === undefined) return playScript(parseScript(EMPTY), options, data);
   if (file?.is === 'data')
     return playScript(parseScript(EMPTY), options, [await parseDataFile(path, file.data, given), ...data]);

@@ -2,28 +2,21 @@
 
 import { isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { parseArgs } from 'node:util';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { memoryBackend, redisBackend } from '../classroom/server/backend';
 import { openClassroom } from '../classroom/server/classroom';
 import { isLoopback } from '../classroom/server/origin';
+import type { classCommand, OptionsOf } from './command-options';
 import { pageFolder } from './installed-page';
-import { openInBrowser, pageOptions } from './page.mjs';
+import { openInBrowser } from './page.mjs';
 import { serve } from './serve.mjs';
-import type { SubcommandMain } from './subcommand';
 
 /** The network adapters of WSL, virtual machines, containers and VPNs, which students can rarely reach. */
 const VIRTUAL_ADAPTER = /^(veth|vmnet|vbox|virbr|docker|br-|bridge|u?tun|tap|wg|ppp|zt)|virtual|vmware|vpn|tailscale/i;
 
-export const run: SubcommandMain = async (args, { as, usage }) => {
-  const text = { type: 'string' } as const;
-  const { values } = parseArgs({
-    args: [...args],
-    options: { port: text, host: text, url: text, redis: text, open: { type: 'boolean' } },
-  });
-  const page = pageOptions(values.port === undefined ? [] : [`--port=${values.port}`]);
-  if (page === undefined) throw new LabError('usage', `--port must be from 0 (any free port) to 65535.\n${usage}`);
-  if (values.host?.trim() === '') throw new LabError('usage', `--host needs an address, such as 0.0.0.0.\n${usage}`);
+/** `as` is the command as the user typed it. */
+export async function run(values: OptionsOf<typeof classCommand>, as: string): Promise<void> {
+  if (values.host?.trim() === '') throw new LabError('usage', '--host needs an address, such as 0.0.0.0.');
   const url = values.url === undefined ? undefined : parsePublicUrl(values.url);
 
   const log = console.error;
@@ -37,7 +30,7 @@ export const run: SubcommandMain = async (args, { as, usage }) => {
     onUpgrade: classroom.onUpgrade,
     intercept: classroom.onRequest,
   };
-  const server = await serve(pageFolder(), page.port, undefined, listening).catch((thrown: unknown) => {
+  const server = await serve(pageFolder(), values.port, undefined, listening).catch((thrown: unknown) => {
     throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
   });
   const { teacher, students } = classAddresses(values.host, url, server.port);
@@ -53,7 +46,7 @@ export const run: SubcommandMain = async (args, { as, usage }) => {
   console.log('Stop it with Ctrl-C.');
   if (values.open === true) openInBrowser(link);
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit());
-};
+}
 
 /** Returns the address with a trailing slash. Throws LabError `usage`. */
 export function parsePublicUrl(text: string): string {

@@ -22,12 +22,6 @@ export interface ModuleOptions {
   readonly loadSeconds: number;
 }
 
-/** Parses `--timeout`. Throws LabError `bad-arguments`. */
-export function parseTimeout(text: string, usage: string): number {
-  if (Number(text) > 0) return Number(text);
-  throw new LabError('bad-arguments', `--timeout takes a positive number of seconds.\n${usage}`);
-}
-
 /** Throws LabError `no-file`. */
 export function requireModuleFile(path: string): void {
   const stats = statSync(path, { throwIfNoEntry: false });

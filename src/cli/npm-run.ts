@@ -3,6 +3,6 @@
 import { runSubcommand } from './subcommands';
 import { guardConsole } from './terminal';
 
-const [name = '', ...args] = process.argv.slice(2);
-guardConsole(args);
-await runSubcommand(name, args, `npm run ${name} --`);
+const given = process.argv.slice(2);
+guardConsole(given);
+await runSubcommand(given, (name) => `npm run ${name} --`);

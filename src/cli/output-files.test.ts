@@ -4,12 +4,14 @@ import { linkSync, readFileSync, writeFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { utf8 } from '../base/bytes';
-import { run as assign } from './assign';
-import { run as checkMerge } from './check-merge';
-import { run as grade } from './grade';
-import { run as lab } from './lab';
 import { commandFolder } from './testing/command-folder';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
+import { subcommand } from './testing/subcommand';
+
+const assign = subcommand('assign');
+const checkMerge = subcommand('check-merge');
+const grade = subcommand('grade');
+const lab = subcommand('lab');
 
 const FILES = {
   'script.json': '{ "config": { "nodes": 3 }, "steps": [{ "put": ["a", "b"] }] }',
@@ -24,7 +26,7 @@ const FILES = {
 };
 const GRADE = './work --assignment ./assignment.json';
 const LAB_OPTIONS =
-  'save lesson keys-csv keys-json csv save-csv decimal-comma-csv perfetto shiviz jepsen knossos elle otlp'.split(' ');
+  'save lesson keys-csv keys-json save-csv save-csv decimal-comma-csv perfetto shiviz jepsen knossos elle otlp'.split(' ');
 const OUTPUTS = [
   ...LAB_OPTIONS.map((option) => [`./script.json --${option}`, lab] as const),
   ['./script.json --vary w=1,2 --save-csv', lab],
@@ -53,7 +55,7 @@ it.each(OUTPUTS)('%s fills an empty file, and then replaces its own output', asy
 
 it('the exports of a run without requests can be repeated', async () => {
   const { run } = commandFolder(FILES);
-  const line = './empty.json --knossos ./a --jepsen ./b --csv ./c --keys-csv ./d';
+  const line = './empty.json --knossos ./a --jepsen ./b --save-csv ./c --keys-csv ./d';
   await run(lab, line);
   expect(await run(lab, line)).toMatchObject({ code: 0 });
 });

@@ -3,11 +3,15 @@
 import { spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
 
-const DEFAULT_PORT = 4173;
+export const DEFAULT_PORT = 4173;
+
+/** @param {string} text */
+export const isPort = (text) => /^\d+$/.test(text) && Number(text) < 65536;
 
 export const PAGE_ARGUMENTS = '[--port N] [--open]';
 
 /**
+ * Parses the options of `npm start`, which runs before Commander is installed.
  * @param {string[]} args
  * @returns {{ port: number, open: boolean } | undefined} undefined if the arguments do not match PAGE_ARGUMENTS
  */
@@ -17,9 +21,7 @@ export function pageOptions(args) {
       args,
       options: { port: { type: 'string', default: String(DEFAULT_PORT) }, open: { type: 'boolean', default: false } },
     });
-    const port = Number(values.port);
-    const isPort = /^\d+$/.test(values.port) && port < 65536;
-    return isPort ? { port, open: values.open } : undefined;
+    return isPort(values.port) ? { port: Number(values.port), open: values.open } : undefined;
   } catch {
     return undefined; // unknown option
   }
@@ -28,7 +30,7 @@ export function pageOptions(args) {
 /**
  * Serves until SIGINT or SIGTERM. Rejects if no port is available.
  * @param {string} folder
- * @param {{ port: number, open: boolean }} options
+ * @param {{ port: number, open?: boolean }} options
  */
 export async function servePage(folder, options) {
   const { serve } = await import('./serve.mjs'); // lazy, because `npm start` loads page.mjs before installing packages

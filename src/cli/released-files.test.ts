@@ -1,16 +1,16 @@
 // Runs, links, lessons and exercise results saved by earlier releases must work in every later release.
 
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import Papa from 'papaparse';
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { PROTOCOL_REVISION, parseRun } from '../lab/runs/run-file';
 import { decodeRunLink, encodeRunLink } from '../lab/runs/run-link';
-import { run as checkMerge } from './check-merge';
-import { run as grade } from './grade';
-import { run as lab } from './lab';
+import { subcommand } from './testing/subcommand';
+
+const checkMerge = subcommand('check-merge');
+const grade = subcommand('grade');
+const lab = subcommand('lab');
 
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
@@ -30,7 +30,7 @@ afterEach(() => {
  */
 async function play(fileOrLink: string): Promise<{ traceHash: string; steps: { wrong: string[] }[] }> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await lab([fileOrLink, '--json'], { as: 'lab', usage: '' });
+  await lab([fileOrLink, '--json']);
   expect(process.exitCode).toBeUndefined();
   return JSON.parse(log.mock.lastCall?.[0]);
 }
@@ -58,33 +58,10 @@ test.each([
   expect(steps.flatMap(({ wrong }) => wrong)).toEqual([]);
 });
 
-test.each([
-  ['examples', 'two-truths', 'siblings'],
-  ['examples', 'a-neighbour-keeps-it', 'hinted-handoff'],
-  ['examples', 'lost-by-the-clock', 'last-write-wins'],
-  ['examples', 'refused', 'minority-partition'],
-  ['examples', 'come-and-go', 'adding-and-removing-nodes'],
-  ['src/course/content/lessons', 'a-key-a-value', 'key-value-model'],
-])('the old path %s/%s.json is redirected to %s.json', { tags: 'long' }, async (folder, former, current) => {
-  const { traceHash } = await play(join(folder, `${current}.json`));
-  expect((await play(join(folder, `${former}.json`))).traceHash).toBe(traceHash);
-});
-
-test('a user’s file that has the old name of an example is not redirected to that example', async () => {
-  const home = mkdtempSync(join(tmpdir(), 'renamed-'));
-  onTestFinished(() => rmSync(home, { recursive: true }));
-  const own = join(home, 'examples', 'two-truths.json');
-  mkdirSync(join(home, 'examples'));
-  await expect(play(own)).rejects.toThrow('two-truths.json cannot be read');
-  copyFileSync('examples/siblings.json', join(home, 'examples', 'siblings.json'));
-  copyFileSync('examples/last-write-wins.json', own);
-  expect((await play(own)).traceHash).toBe((await play('examples/last-write-wins.json')).traceHash);
-});
-
 test('--vary keeps the recorded times of a run, and so its figures', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const args = [released('d6ebba60/runs/named-context.json'), '--vary', 'consistency=ap,cp', '--json'];
-  await lab(args, { as: 'lab', usage: '' });
+  await lab(args);
 
   const { designs } = JSON.parse(readFileSync(released('d6ebba60/comparison.json'), 'utf8'));
   expect(JSON.parse(log.mock.lastCall?.[0]).designs).toEqual(designs);
@@ -109,7 +86,7 @@ test('a comparison in format 1 runs both of its designs', { tags: 'long' }, asyn
 
 test('a saved conflict is merged with its own call, and gives its expected result', { tags: 'long' }, async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await checkMerge([released('f3726980/conflict.json')], { as: 'check-merge', usage: '' });
+  await checkMerge([released('f3726980/conflict.json')]);
 
   expect(log.mock.calls.join('\n')).toMatch(/As expected.*Called join\(local, remote\)\.value/s);
   expect(process.exitCode ?? 0).toBe(0);
@@ -117,7 +94,7 @@ test('a saved conflict is merged with its own call, and gives its expected resul
 
 test('all 18 exercise results from release b12e556 are still graded as solved', { tags: 'long' }, async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  await grade([released('b12e556/results')], { as: 'grade', usage: '' });
+  await grade([released('b12e556/results')]);
   const { data } = Papa.parse<{ verdict: string }>(String(write.mock.lastCall?.[0]).trim(), { header: true });
   expect(data).toHaveLength(18);
   expect(data.filter(({ verdict }) => verdict !== 'solved')).toEqual([]);
@@ -134,7 +111,7 @@ test.each([
     const link = `#${encodeRunLink({ ...run, protocol, trace: '0'.repeat(12) })}`;
     const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
     const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-    await lab([`http://localhost/${link}`, '--json'], { as: 'lab', usage: '' });
+    await lab([`http://localhost/${link}`, '--json']);
     expect(JSON.parse(log.mock.lastCall?.[0]).traceHash).toBe(run.trace);
     expect(error.mock.lastCall?.[0]).toContain(text);
     expect(process.exitCode).toBe(1);

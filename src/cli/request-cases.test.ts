@@ -1,7 +1,9 @@
 // What `lab` says of runs that once got two answers. The sweep in request-accounting tests each kind at random.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
-import { run } from './lab';
+import { subcommand } from './testing/subcommand';
+
+const run = subcommand('lab');
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -14,7 +16,7 @@ async function outputOf(name: string, ...options: string[]): Promise<string> {
     .mockClear()
     .mockImplementation(() => undefined);
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  await run([fixturePath('requests', `${name}.json`), ...options], { as: 'lab', usage: '' });
+  await run([fixturePath('requests', `${name}.json`), ...options]);
   return log.mock.calls.join('\n');
 }
 

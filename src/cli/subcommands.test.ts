@@ -20,33 +20,29 @@ afterEach(() => {
 });
 
 test('--help shows the usage with the command name that was typed', async () => {
-  await runSubcommand('swarm', ['--help'], 'npm run swarm --');
+  await runSubcommand(['swarm', '--help'], (name) => `npm run ${name} --`);
   expect(output).toHaveLength(1);
-  expect(output[0]).toMatch(/^log: Usage: npm run swarm -- \[--seeds A\.\.B\]/);
-  expect(output[0]).toMatch(/^ {2}--jobs J +worker threads, default/m);
+  expect(output[0]).toMatch(/^log: Usage: npm run swarm -- \[options\]/);
+  expect(output[0]).toMatch(/^ {2}--jobs <n> +worker threads \(default: one per processor\)/m);
 });
 
-test.each(['labs', 'toString', ''])('an unknown subcommand (%j) lists the available ones', async (name) => {
-  await runSubcommand(name, [], 'any');
-  expect(output).toEqual([
-    expect.stringMatching(/^error: There is no subcommand .*There are: page, lab, .*swarm, assign, class\./),
-  ]);
-  expect(process.exitCode).toBe(1);
-});
-
-test('a misspelt option or missing argument prints the usage instead of a stack trace', async () => {
-  const usage =
-    'Usage: any lab <script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--save-csv FILE …]';
-  await runSubcommand('lab', ['--sede', '7'], 'any lab');
-  expect(output).toEqual([
-    expect.stringMatching(/^error: There is no option --sede \(did you mean '--seed'\?\)/),
-    'exit 1',
-  ]);
-  expect(output[0]?.split('\n').at(-1)).toBe(usage);
-  output.length = 0;
-  await runSubcommand('lab', ['--seed', '-7'], 'any lab');
-  expect(output[0]).toMatch(/^error: Option '--seed' argument is ambiguous/);
-  output.length = 0;
-  await runSubcommand('lab', [], 'any lab');
-  expect(output).toEqual([`error: ${usage}`, 'exit 1']);
+test.each([
+  ['labs', /unknown command 'labs'\s+\(Did you mean .*lab/, 1],
+  ['toString', /unknown command 'toString'/, 1],
+  ['lab --sede 7', /unknown option '--sede'\s+\(Did you mean --seed\?/, 1],
+  ['lab a.json --csv a.csv', /unknown option '--csv'/, 1],
+  ['lab a.json --seed 1.5', /--seed <n>.*takes a whole number/, 1],
+  ['lab a.json --save --check', /'--save <file>' argument missing/, 1],
+  ['lab a.json b.json', /too many arguments/, 1],
+  ['lab', /Name a script/, 1],
+  ['page --port 65536', /0 \(any free port\) to 65535/, 1],
+  ['swarm --statements --tokens', /'--statements' cannot be used with option '--tokens'/, 1],
+  ['check-merge a.json --timeout 0', /positive number of seconds/, 2],
+  ['check-merge --couchbd=http://ann:secret@localhost/db', /^(?!.*secret).*unknown option '--couchbd'/s, 2],
+  ['debug', /missing required argument 'module'/, 2],
+])('%s is explained without a stack trace', async (line, message, exitCode) => {
+  await runSubcommand(line.split(' '));
+  expect(output[0]).toMatch(message);
+  expect(output.join('\n')).not.toMatch(/^log:|^\s+at /m);
+  expect(output.at(-1)).toBe(`exit ${exitCode}`);
 });

@@ -5,57 +5,16 @@
 const NPM_SETTINGS = ['--timeout', '--jobs'];
 
 /**
- * npm takes these for switches of its own. Their values stay behind, where they look like one more input file.
- * @type {Readonly<Record<string, Readonly<Record<string, RegExp>>>>}
- */
-const STRAY_VALUES = {
-  lab: { '--format': /^(csv|jsonl?|couchdb|riak|dynamodb|jepsen|shiviz)$/, '--save': /./ },
-  'check-merge': { '--save': /./ },
-  grade: { '--save': /\.(csv|tsv)$/i },
-  swarm: { '--plan': /./ }, // npm reads it as -p -l -a -n
-};
-
-/**
- * @param {string} script
- * @param {readonly string[]} args
- * @param {Readonly<Record<string, string | undefined>>} env
- */
-const mayLackOptions = (script, args, env) =>
-  env.npm_package_name === 'ringside-lab' &&
-  env.npm_lifecycle_event === script &&
-  !args.some((arg) => arg.startsWith('--'));
-
-/**
- * Returns a warning if an argument looks like the value of a consumed option. It may also be meant as an input.
- * @param {string} script
- * @param {readonly string[]} args
- * @param {Readonly<Record<string, string | undefined>>} env
- */
-export function strayValueWarning(script, args, env = process.env) {
-  const inputCount = script === 'swarm' ? 0 : 1;
-  if (args.length <= inputCount || !mayLackOptions(script, args, env)) return undefined;
-
-  const [option] =
-    Object.entries(STRAY_VALUES[script] ?? {}).find(([, value]) => args.some((arg) => value.test(arg))) ?? [];
-  if (option === undefined) return undefined;
-
-  return [
-    `If you gave ${option}, npm did not pass it on. The "--" separator is missing, or PowerShell removed it.`,
-    "In that case, give the same arguments to this command, in Ringside's folder:",
-    `  ${env.npm_lifecycle_script}`,
-  ].join('\n');
-}
-
-/**
  * Returns an error message if npm consumed any of the options of `npm run SCRIPT`. They cannot be restored: npm
- * separates options from their values, and leaves no trace of `--key` and `--only`.
+ * separates options from their values, and leaves no trace of `--save`, `--format` and `--plan`.
  * @param {string} script
  * @param {readonly string[]} options the script's options, such as `--check`
  * @param {readonly string[]} args the arguments that arrived
  * @param {Readonly<Record<string, string | undefined>>} env
  */
 export function swallowedOptionsMessage(script, options, args, env = process.env) {
-  if (!mayLackOptions(script, args, env)) return undefined;
+  const isThisScript = env.npm_package_name === 'ringside-lab' && env.npm_lifecycle_event === script;
+  if (!isThisScript || args.some((arg) => arg.startsWith('--'))) return undefined;
 
   const swallowed = options.filter((option) => {
     const value = env[`npm_config_${option.slice(2).replaceAll('-', '_')}`] ?? '';
@@ -71,18 +30,15 @@ export function swallowedOptionsMessage(script, options, args, env = process.env
 }
 
 /**
- * Exits with a message if npm consumed any of `options`, and warns if it may have.
+ * Exits with a message if npm consumed any of `options`.
  * @param {string} script
  * @param {readonly string[]} options
  * @param {readonly string[]} args
  */
 export function rejectSwallowedOptions(script, options, exitCode = 2, args = process.argv.slice(2)) {
   const message = swallowedOptionsMessage(script, options, args);
-  if (message !== undefined) {
-    console.error(message);
-    process.exit(exitCode);
-  }
+  if (message === undefined) return;
 
-  const warning = strayValueWarning(script, args);
-  if (warning !== undefined) console.error(warning);
+  console.error(message);
+  process.exit(exitCode);
 }

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
-import { optionNames, SUBCOMMANDS } from './subcommands';
-import { strayValueWarning, swallowedOptionsMessage } from './swallowed-options.mjs';
+import { createProgram, optionNames } from './subcommands';
+import { swallowedOptionsMessage } from './swallowed-options.mjs';
 
 const messageFor = (env: Record<string, string>, args = ['results']) =>
   swallowedOptionsMessage('grade', ['--all-seeds', '--sheet', '--save', '--timeout'], args, {
@@ -18,20 +18,6 @@ it('names the options that npm consumed, with or without a value', () => {
   expect(messageFor(env)).toContain('did not pass on --all-seeds, --sheet, --timeout.');
 });
 
-it.each([
-  ['lab', 'run.json copy.json', '--save'],
-  ['lab', 'people.txt csv', '--format'],
-  ['check-merge', 'cart.json run.json', '--save'],
-  ['grade', 'results grades.csv', '--save'],
-  ['swarm', 'plan.json', '--plan'],
-  ['grade', 'a.json b.json', undefined],
-  ['lab', 'people.csv', undefined],
-  ['lab', 'run.json --save copy.json', undefined],
-])('%s %s has a stray value of %s', (script, line, option) => {
-  const env = { npm_package_name: 'ringside-lab', npm_lifecycle_event: script };
-  expect(strayValueWarning(script, line.split(' '), env)?.match(/--\w+/)?.[0]).toBe(option);
-});
-
 it('ignores settings from .npmrc', () => {
   expect(messageFor({ npm_config_timeout: '60000', npm_config_save: '' })).toBeUndefined();
 });
@@ -42,11 +28,11 @@ it('accepts a command whose options arrived, and the scripts of other packages',
 });
 
 it('detects every option that the installed npm consumes', { tags: 'long' }, async () => {
-  const withSafeAlias = ['--csv', '--key'];
-  const withStrayValue = ['--save', '--format', '--plan'];
+  const withoutTrace = ['--save', '--format', '--plan'];
   const readAsShortFlags = ['--why']; // npm takes it for -w -h -y, and fails without starting the script
-  const options = [...new Set(Object.values(SUBCOMMANDS).flatMap(optionNames))].filter(
-    (option) => ![...withSafeAlias, ...withStrayValue, ...readAsShortFlags].includes(option),
+  const program = createProgram();
+  const options = [...new Set(program.commands.flatMap((command) => optionNames(program, command.name())))].filter(
+    (option) => ![...withoutTrace, ...readAsShortFlags].includes(option),
   );
 
   const cwd = mkdtempSync(join(tmpdir(), 'ringside-options-'));

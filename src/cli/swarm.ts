@@ -17,31 +17,32 @@ import {
   type SeedOptions,
   type SeedReport,
 } from '../swarm/run-seed';
+import type { OptionsOf, swarmCommand } from './command-options';
 import { filesMatching, OutputFiles } from './output-files';
-import type { Invocation, SubcommandMain } from './subcommand';
-import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArguments } from './swarm-arguments';
+import { parseSwarmArguments, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
 const PROGRESS_EVERY_MS = 10_000;
 
 /** The first few findings of a failing seed are enough to diagnose it. */
 const MAX_PRINTED_FINDINGS = 3;
 
-export const run: SubcommandMain = async (args, called) => {
-  const given = await parseSwarmArguments(args, called);
+/** `as` is the command as the user typed it. */
+export async function run(options: OptionsOf<typeof swarmCommand>, as: string): Promise<void> {
+  const given = await parseSwarmArguments(options, as);
   if (given.minimise !== undefined) await minimiseAndWrite(given, given.minimise);
-  else if (given.plan !== undefined) await replayPlanFile(given.plan, called);
+  else if (given.plan !== undefined) await replayPlanFile(given.plan, as);
   else await runSwarm(given);
-};
+}
 
 function reproductionCommand(
   seed: number,
-  { called, operations, config, quorums, tokens, overload, scenario, statements }: SwarmArguments,
+  { as, operations, config, quorums, tokens, overload, scenario, statements }: SwarmArguments,
 ): string {
-  if (statements) return `${called.as} --seeds ${seed}..${seed} --statements`;
+  if (statements) return `${as} --seeds ${seed}..${seed} --statements`;
 
   const settings = config === undefined ? '' : ` --config '${JSON.stringify(config)}'`;
   const kind = `${quorums ? ' --quorums' : ''}${tokens ? ' --tokens' : ''}${overload ? ' --overload' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
-  return `${called.as} --seeds ${seed}..${seed} --operations ${operations}${kind}${settings}`;
+  return `${as} --seeds ${seed}..${seed} --operations ${operations}${kind}${settings}`;
 }
 
 /** Distributes seeds over worker threads until the range or the time limit is exhausted. */
@@ -95,7 +96,7 @@ function printFindings(findings: readonly Finding[], what: string, command: stri
 }
 
 async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<void> {
-  const seed = parseWholeNumber(what);
+  const seed = /^\d{1,15}$/.test(what) ? Number(what) : Number.NaN;
   if (Number.isNaN(seed) && !existsSync(what))
     throw new LabError('bad-arguments', `--minimise takes a seed or a plan file; ${what} is neither.`);
   const plan = existsSync(what) ? await readPlanFile(what) : planOfSeed(seed, given);
@@ -122,14 +123,14 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
   console.log(planText(smallest)); // print first, so that a failed write cannot lose hours of work
   await output.write(planText(smallest));
   console.log(`Minimised from ${plan.steps.length} steps to ${smallest.steps.length} and written to ${file}.`);
-  printFindings(checkPlan(smallest).findings, 'still', `${given.called.as} --plan ${file}`);
+  printFindings(checkPlan(smallest).findings, 'still', `${given.as} --plan ${file}`);
 }
 
 /** Serialises a plan as JSON with one step per line. */
 const planText = ({ steps, ...rest }: Plan): string =>
   `${JSON.stringify(rest).slice(0, -1)},"steps":[\n${steps.map((step) => JSON.stringify(step)).join(',\n')}\n]}\n`;
 
-async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
+async function replayPlanFile(path: string, as: string): Promise<void> {
   const { findings, checked, requests, events } = runAndReport(await readPlanFile(path));
   console.log(`${requests} requests, ${events} events; checked: ${checked.join(', ') || 'nothing'}`);
   if (findings.length === 0) console.log('No violations found.');

@@ -45,9 +45,6 @@ export const LabError = InternalError as Omit<typeof InternalError, 'prototype'>
     options?: { cause?: unknown },
   ) => LabError);
 
-// `Fault` is the name under which the class was first released.
-export { LabError as Fault };
-
 /**
  * Creates an in-process cluster with in-memory disks. Its clock advances only while a call is awaited. Rejects with
  * LabError `bad-config` or `bad-seed`.

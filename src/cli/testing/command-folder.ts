@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import type { SubcommandMain } from '../subcommand';
+import type { Subcommand } from './subcommand';
 
 /** Call it inside a test. */
 export function commandFolder(files: Readonly<Record<string, string | Uint8Array>> = {}) {
@@ -28,12 +28,12 @@ export function commandFolder(files: Readonly<Record<string, string | Uint8Array
     read: (name: string): string => readFileSync(path(name), 'utf8'),
 
     /** `line` has the arguments, separated by spaces. One that begins with `./` is a path in the folder. */
-    async run(main: SubcommandMain, line: string) {
+    async run(main: Subcommand, line: string) {
       stdout.mockClear();
       stderr.mockClear();
       process.exitCode = undefined;
       const args = line.split(' ').map((word) => (word.startsWith('./') ? path(word) : word));
-      await main(args, { as: '', usage: '' });
+      await main(args);
       return {
         stdout: stdout.mock.calls.join('\n'),
         stderr: stderr.mock.calls.join('\n'),
