@@ -10,7 +10,7 @@ import { inBox, Lines, Picture, scaledStyle } from '../picture/picture';
 import { fitLayout } from '../picture/picture-layout';
 import { ValueChip } from '../ring/cards/value-chip';
 import { centreOf } from '../ring/geometry/label-placement';
-import { textWidth } from '../ring/geometry/text-fit';
+import { estimateWidth } from '../ring/geometry/text-fit';
 import {
   type Arrow,
   describeItem,
@@ -68,10 +68,7 @@ const WEIGHT = 600;
 export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiagramProps) {
   const { sequence, spacing, showsDisk, width, height, scales, emphasised = [], onSelect } = props;
   const { layout, scale } = useMemo(
-    () =>
-      fitLayout({ width, height }, scales, (room) =>
-        layOutSequence(sequence, { ...room, spacing, showsDisk, measure: (text) => textWidth(text, WEIGHT) }),
-      ),
+    () => fitLayout({ width, height }, scales, (room) => layOutSequence(sequence, { ...room, spacing, showsDisk })),
     [sequence, spacing, showsDisk, width, height, scales],
   );
   const drawing = useMessageMotion(layout);
@@ -187,7 +184,8 @@ function useMessageMotion(layout: SequenceLayout) {
 
 function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: SequenceLayout }) {
   const { id, name, role, isClient } = lane;
-  const width = Math.min(layout.widthOf(id) - 8, Math.max(60, 1.15 * textWidth(name, 700) + 22, textWidth(role) + 14));
+  const wanted = Math.max(60, estimateWidth(name, 1.15 * FONT_SIZE) + 22, estimateWidth(role, FONT_SIZE) + 14);
+  const width = Math.min(layout.widthOf(id) - 8, wanted);
   return (
     <NodeBox
       node={name}

@@ -3,16 +3,14 @@ import { expect, it } from 'vitest';
 import { pick, randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
 import { StoryEvents } from '../../../trace/log/story-events';
-import { estimateWidth } from '../picture/picture-layout';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { describeItem } from './sequence';
-import { FONT_SIZE, layOutSequence } from './sequence-layout';
+import { layOutSequence } from './sequence-layout';
 import { briefSequence, storySequence, withSides } from './sequence-scope';
 
 /** Its replicas are n1, n3 and n4. */
 const KEY = 'cart:alice';
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const measure = (text: string) => estimateWidth(text, FONT_SIZE);
 
 /** Returns the diagrams of the latest request without and with Details. */
 function diagramsOf({ trace }: Awaited<ReturnType<typeof create>>) {
@@ -42,7 +40,7 @@ it.each(['ap', 'cp'] as const)(
       for (const sequence of diagramsOf(lab))
         for (let trial = 0; trial < 10; trial++) {
           const showsDisk = random.chance(0.3);
-          const layout = layOutSequence(sequence, { ...randomRoom(random), spacing: 'order', showsDisk, measure });
+          const layout = layOutSequence(sequence, { ...randomRoom(random), spacing: 'order', showsDisk });
           const { placed, xOf } = layout;
           expect(
             layoutProblems(
@@ -100,7 +98,6 @@ it('keeps the roles with Details, and draws the wall only while the partition la
     height: 400,
     spacing: 'order',
     showsDisk: false,
-    measure,
   });
   const [cut = 0, healed = 0] = placed.flatMap(({ item, y1 }) => (item.kind === 'banner' ? y1 : []));
   expect(walls.map(({ top, bottom }) => cut < top && top < bottom && bottom < healed)).toEqual([true]);

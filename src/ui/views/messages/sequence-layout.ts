@@ -4,6 +4,7 @@
 import { countOf } from '../../../base/text/count-of';
 import { durationText } from '../../format/numbers';
 import { type Box, labelPlacer } from '../ring/geometry/label-placement';
+import { estimateWidth } from '../ring/geometry/text-fit';
 import {
   type Arrow,
   type Item,
@@ -25,7 +26,6 @@ export interface LayoutOptions {
   readonly width: number;
   /** The height to fill. A long diagram exceeds it. */
   readonly height: number;
-  readonly measure: (text: string) => number;
 }
 
 export interface Placed {
@@ -102,15 +102,12 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
   const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
   const stops = stopsOf(items, sequence.from);
   const courses = new Map(
-    items.flatMap((item) =>
-      item.kind === 'arrow' ? [[item, courseOf(item, columns, partition, options)] as const] : [],
-    ),
+    items.flatMap((item) => (item.kind === 'arrow' ? [[item, courseOf(item, columns, partition)] as const] : [])),
   );
 
   // A note that reached the next lane would seem to happen there too.
   const textOf = (item: Item) => {
-    const isTooWide =
-      item.kind === 'note' && labelWidth(item, item.text, options) > 2 * (widthOf(item.lane) - NOTE_GAP);
+    const isTooWide = item.kind === 'note' && labelWidth(item, item.text) > 2 * (widthOf(item.lane) - NOTE_GAP);
     return isTooWide ? withNamesOnly(item) : item.text;
   };
 
@@ -121,7 +118,7 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     const { x1 = 0, x2: x = 0, width: taken = 0 } = courses.get(arrived) ?? {};
     const direction = Math.sign(x - x1);
     const room = Math.min(...edges.map((edge) => direction * (edge - x)).filter((distance) => distance > 0));
-    const own = labelWidth(note, textOf(note), options);
+    const own = labelWidth(note, textOf(note));
     if (own + 1.5 * NOTE_GAP > room || taken > (direction > 0 ? x - left : width - x)) return false;
 
     beside.set(note, direction > 0 ? x + NOTE_GAP : x - NOTE_GAP - own);
@@ -185,7 +182,6 @@ function courseOf(
   arrow: Arrow,
   { xOf, widthOf, borders }: ReturnType<typeof layOutLanes>,
   partition: Sequence['partition'],
-  options: LayoutOptions,
 ) {
   const { from, to, loss, end } = arrow;
   const x1 = xOf(from);
@@ -198,11 +194,11 @@ function courseOf(
 
   const outcome = loss === undefined ? '' : ` · ${loss.text}`;
   const [before, after] = wall === undefined ? ['', outcome] : [`to ${to}: `, outcome.replace(': link cut', '')];
-  const fits = (text: string) => labelWidth(arrow, text, options) + 2 * NOTE_GAP <= Math.abs(x2 - x1);
+  const fits = (text: string) => labelWidth(arrow, text) + 2 * NOTE_GAP <= Math.abs(x2 - x1);
   const shortest = arrow.brief ?? withNamesOnly(arrow);
   const text =
     [arrow.text, withNamesOnly(arrow)].map((each) => before + each + after).find(fits) ?? before + shortest + after;
-  return { x1, x2, text, width: labelWidth(arrow, text, options) };
+  return { x1, x2, text, width: labelWidth(arrow, text) };
 }
 
 /** Where values have no room, their versions' names stand for them: `D3 and D4`. */
@@ -307,8 +303,10 @@ function ticksOf(stops: readonly Stop[]): SequenceLayout['ticks'] {
   return ticks;
 }
 
-const labelWidth = ({ kind, quoted = [] }: Item, text: string, { measure }: LayoutOptions): number =>
-  measure(text) + CHIP_PADDING * (text.includes('“') ? quoted.length : 0) + (kind === 'note' ? NOTE_PADDING : 6);
+const labelWidth = ({ kind, quoted = [] }: Item, text: string): number =>
+  estimateWidth(text, FONT_SIZE) +
+  CHIP_PADDING * (text.includes('“') ? quoted.length : 0) +
+  (kind === 'note' ? NOTE_PADDING : 6);
 
 /** Gives each label the first of its positions that is free. Client messages choose first, and disk accesses last. */
 function placeLabels(
@@ -326,7 +324,7 @@ function placeLabels(
   for (const each of placed.toSorted((a, b) => priority(a) - priority(b))) {
     const { item } = each;
     if (item.kind === 'disk' && options.spacing === 'time') continue; // its length shows its duration
-    const width = Math.min(options.width - left - 1, labelWidth(item, each.text, options));
+    const width = Math.min(options.width - left - 1, labelWidth(item, each.text));
     let positions: readonly Position[];
     if (item.kind === 'arrow') positions = arrowLabelPositions(each, width, options.spacing);
     else if (item.kind === 'banner') positions = [[(options.width - width) / 2, each.y1]];

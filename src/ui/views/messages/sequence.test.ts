@@ -33,7 +33,7 @@ const outagesOf = ({ items }: Sequence) =>
 
 const layOut = (sequence: Sequence, options: Partial<LayoutOptions> = {}) =>
   layOutSequence(sequence, {
-    ...{ spacing: 'order', showsDisk: false, width: 900, height: 400, measure: (text) => 6.5 * text.length },
+    ...{ spacing: 'order', showsDisk: false, width: 900, height: 400 },
     ...options,
   });
 

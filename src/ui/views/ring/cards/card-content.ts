@@ -7,6 +7,7 @@ import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
 import type { Box } from '../geometry/label-placement';
+import { textEm } from '../geometry/text-fit';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
 import { MAX_NODES_WITH_EQUAL_CARDS, type NetworkLayout } from '../layout/network-layout';
 import { hasNodeColours } from '../layout/ring-mode';
@@ -16,7 +17,7 @@ import type { NodeStatus } from '../scene/node-status';
 import { shownStatusOf } from '../scene/shown-scene';
 import { quotedChip } from '../scene/value-chips';
 import { arrangeNotes, beliefsShown, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
-import { CARD_PADDING_EM, CHIP_FRAME_EM, longValueEm, NAME_EM, smallTextEm, textEm } from './card-text';
+import { CARD_PADDING_EM, CHIP_FRAME_EM, longValueEm, NAME_EM, smallTextEm } from './card-text';
 import { type CardValue, cardValues, type ValueOptions } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
@@ -284,7 +285,7 @@ function cardOf(
     look.emphasis === 'bystander' &&
     used === 0 &&
     notes.every(({ tone }) => tone === 'plain');
-  const nameEm = NAME_EM * textEm(node, 700);
+  const nameEm = NAME_EM * textEm(node);
   const width = isSmall ? Math.min(slotWidth, Math.max(WIDTHS.bystander, nameEm + 3.5) * fontPx) : slotWidth;
   const inner = width / fontPx - CARD_PADDING_EM - (look.colour === undefined ? 0 : WIDTHS.colouredBorder);
   const hasBody = used === 0 && !isSmall;
@@ -328,7 +329,7 @@ const REPAIR_WORD_US = 100_000;
 /** The width of a chip with its count and its clock, in em. A word gets only the room that the value leaves. */
 function chipEm({ frame }: CardContext, { name, short, stacked }: CardValue, fontPx: number, isSmall: boolean): number {
   const [nameEm, valueEm] = isSmall ? [longValueEm(fontPx), longValueEm(fontPx)] : [smallTextEm(fontPx), 1];
-  const text = (name === undefined ? 0 : nameEm * textEm(`${name} `, 400)) + valueEm * textEm(short.text);
+  const text = (name === undefined ? 0 : nameEm * textEm(`${name} `)) + valueEm * textEm(short.text);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
   return text + count + CHIP_FRAME_EM + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
 }

@@ -8,13 +8,13 @@ import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
+import { textEm } from '../geometry/text-fit';
 import { hasRing } from '../layout/ring-mode';
 import type { KeyLoad } from '../scene/key-load';
 import type { Beliefs, NodeStatus } from '../scene/node-status';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { utilisationOf } from '../scene/utilisation';
-import { textEm } from './card-text';
 import type { CardValue } from './card-values';
 
 export interface CardNote {

@@ -1,7 +1,6 @@
-// The type of the cards: how wide their text is, and the classes that they share.
+// The type of the cards: the sizes of their text, and the classes that they share.
 
 import type { Box } from '../geometry/label-placement';
-import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
 import { MIN_FONT_PX } from '../layout/card-sizes';
 
 export const NAME_EM = 1.15;
@@ -13,8 +12,6 @@ export const CARD_PADDING_EM = 1.1;
 /** The class of secondary text, and its size. It is never smaller than `MIN_FONT_PX`. */
 export const SMALL_TEXT = 'text-[max(12px,0.85em)]';
 export const smallTextEm = (fontPx: number): number => Math.max(0.85, MIN_FONT_PX / fontPx);
-
-export const textEm = (text: string, weight = 600): number => textWidth(text, weight) / LABEL_FONT_PX;
 
 /** The class of the values in a picture in which some are long, and its size. */
 export const LONG_VALUE_TEXT = 'text-[max(12px,0.8em)]';

@@ -3,9 +3,10 @@ import type { NodeId } from '../../../../base/ids';
 import type { KeyState } from '../../../../trace/facts/replicas';
 import type { VersionNode } from '../../../../trace/views/views';
 import { versionColourIndex } from '../../../format/version-colours';
+import { textEm } from '../geometry/text-fit';
 import { type CardSize, isLargeTile } from '../layout/card-sizes';
 import type { NoteContext } from './card-notes';
-import { smallTextEm, textEm } from './card-text';
+import { smallTextEm } from './card-text';
 import { cardValues, versionsHeld } from './card-values';
 
 export interface TileWord {

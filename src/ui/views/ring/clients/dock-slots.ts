@@ -1,6 +1,7 @@
 // What a client's dock says, as slots in a fixed order. A small area leaves out the least important, and CSS cuts values.
 import { sum } from 'd3';
-import { CHIP_FRAME_EM, textEm } from '../cards/card-text';
+import { CHIP_FRAME_EM } from '../cards/card-text';
+import { textEm } from '../geometry/text-fit';
 import { DOCK_EM } from '../layout/card-sizes';
 import type { ClientAnnotation } from '../scene/annotations';
 import { type Chip, onlyName, onlyValue } from '../scene/value-chips';

@@ -12,8 +12,9 @@ import { useAllows, useShows } from '../../../session/use-screen';
 import { addClient } from '../../../state/clients';
 import { plugClient, regionOfClient } from '../../../state/plugs';
 import { useUiStore } from '../../../state/ui-store';
-import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm, textEm } from '../cards/card-text';
+import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm } from '../cards/card-text';
 import { ValueChip } from '../cards/value-chip';
+import { textEm } from '../geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { versionChip } from '../scene/value-chips';
 import { trafficOf } from './region-labels';
@@ -55,7 +56,7 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
   const fault = isUp ? isCutOff && 'cut off' : 'down';
 
   const replicas = countOf(config.replicasPerDc?.[dc] ?? 0, 'replica');
-  const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
+  const freeEm = heading.width / fontPx - NAME_EM * textEm(dc) - SWITCHES_EM;
   const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
   const keys = countOf(lackedKeys, 'key');
   const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`, `lacks ${lackedKeys}`];
