@@ -8,6 +8,7 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 
 const level = (page: Page) => client(page).getByLabel('Consistency level');
 const region = (page: Page, name: string) => page.locator(`[data-region-panel=${name}]`);
+const dock = (page: Page, name: string) => page.locator(`[data-client=${name}]`);
 
 async function runCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
@@ -30,7 +31,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await level(page).selectOption('each_quorum');
   await click(page, 'Put');
   await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
-  await expect(region(page, 'east')).toContainText('unknown · 2 of 4');
+  await expect(dock(page, 'phone')).toContainText(/W=4 n\d✓ n\d✓ ✕ ✕.*unknown/);
   await click(page, 'Reconnect west');
 
   const chooseOnLink = async (name: string) => {
@@ -64,10 +65,10 @@ test('a first visit reaches a stale read in another region and a regional outage
 
   await click(page, 'Cut off eu');
   await click(page, 'Put');
-  await expect(region(page, 'us')).toContainText(/phone put.*ok in \d/, { timeout: 30_000 });
+  await expect(dock(page, 'phone')).toContainText(/phone put.*ok in \d/, { timeout: 30_000 });
   await page.getByRole('tab', { name: 'laptop' }).click();
   await click(page, 'Get');
-  await expect(region(page, 'eu')).toContainText(/laptop get.*stale/, { timeout: 30_000 });
+  await expect(dock(page, 'laptop')).toContainText(/laptop get.*stale/, { timeout: 30_000 });
 
   await click(page, 'Start traffic');
   await expect(region(page, 'eu')).toContainText(/0 of \d+ failed [1-9]\d* stale read/, { timeout: 60_000 });

@@ -111,7 +111,7 @@ test('every menu and popover opens within the window, and passes axe', async ({ 
 
   for (const name of [/^Cluster/, /^Help and/, /^Speed/, /^Runs/, /via/, /^More actions for n1/])
     await check(page.getByRole('button', { name }).and(page.locator('[aria-haspopup]')).first());
-  await check(ringNode(page, 'n1').locator('[aria-haspopup=dialog]'));
+  await check(ringNode(page, 'n1').locator('[aria-haspopup=dialog]').first());
   await runCommand(page, 'Show the guarantees');
   await expectUsable(page.getByRole('dialog', { name: 'Guarantees in detail' }), 'guarantees');
   await page.keyboard.press('Escape');

@@ -19,7 +19,7 @@ const isLow = (page: Page) => (page.viewportSize()?.height ?? 0) < 400;
 
 async function inClientMenu(page: Page, item: string): Promise<void> {
   await client(page)
-    .getByRole('button', { name: /^Client/ })
+    .getByRole('button', { name: /^Client:/ })
     .click();
   await page.getByRole('menuitemcheckbox', { name: item }).click();
 }
@@ -286,7 +286,7 @@ test.describe('after a mistake on a low touch screen', () => {
     await expect(card(page).locator('details')).toHaveCount(0);
     await expect(card(page).locator('[data-check]')).toBeInViewport({ ratio: 0.99 });
 
-    await press(/^Client/)(page);
+    await press(/^Client:/)(page);
     await expect(page.getByRole('menuitemcheckbox', { name: 'n5' })).toBeInViewport({ ratio: 0.99 });
     await page.getByRole('menuitemcheckbox', { name: 'n1' }).click();
 

@@ -10,14 +10,14 @@ const beats = (page: Page) => page.locator('[data-beat]');
 const transport = (page: Page) => inPage(page, (lab) => lab.status().transport);
 
 const PUT = [
-  'phone asks n2 to put cart = “pen”.',
-  'n2 stores “pen” and sends it to n1 and n5. It needs W=2 copies stored.',
-  /^n2 and n\d have acknowledged \(W=2\), so n2 tells phone that the put succeeded, without waiting for n\d\.$/,
+  'phone asks n1 to put cart = “pen”.',
+  'n1 stores “pen” and sends it to n2 and n5. It needs W=2 copies stored.',
+  /^n1 and n\d have acknowledged \(W=2\), so n1 tells phone that the put succeeded, without waiting for n\d\.$/,
 ] as const;
 
 const KEY_MOMENTS = [
-  'phone puts cart = “pen”. n2 stores it, and sends it to n1 and n5.',
-  /^n2 and n\d acknowledge “pen” \(W=2\), so phone’s put succeeds/,
+  'phone puts cart = “pen”. n1 stores it, and sends it to n2 and n5.',
+  /^n1 and n\d acknowledge “pen” \(W=2\), so phone’s put succeeds/,
 ] as const;
 
 const showEveryStep = (page: Page) => withPlayerOptions(page, (options) => options.getByLabel('Every step').check());

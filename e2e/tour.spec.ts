@@ -6,7 +6,6 @@ import {
   client,
   clientTab,
   inPage,
-  lasso,
   nodeRow,
   openAddNode,
   openQuiet,
@@ -70,16 +69,11 @@ test('every step of the documented tour works', async ({ page }) => {
   await openClient('laptop');
   await tourButton(client(page), 'Get').click();
   await expect(client(page)).toContainText('from its last get');
-  await lasso(page, ['n1', 'n2']);
-  for (const [name, via, text] of [
-    ['laptop', 'n4', '["right"]'],
-    ['phone', 'n1', '["left"]'],
-  ] as const) {
-    await openClient(name);
-    await client(page).getByRole('button', { name: /^via/ }).click();
-    await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${via}`) }).click();
-    await put(text);
-  }
+  await tourButton(page, 'Partition').click();
+  await page.getByRole('button', { name: 'Create partition' }).click();
+  await put('["right"]');
+  await openClient('phone');
+  await put('["left"]');
   expect(TOUR).toContain('*1 key differs*');
   await expect(page.locator('[data-mechanism=merkle]')).toContainText('1 key differs');
   expect(TOUR).toContain('**Heal**');

@@ -161,16 +161,23 @@ export async function lasso(page: Page, nodes: readonly string[]): Promise<void>
   const right = Math.max(...points.map(({ x }) => x)) + reach;
   const top = Math.min(...points.map(({ y }) => y)) - reach;
   const bottom = Math.max(...points.map(({ y }) => y)) + reach;
+  const corners = [
+    { x: left, y: top },
+    { x: right, y: top },
+    { x: right, y: bottom },
+    { x: left, y: bottom },
+  ];
+  // A drag that begins on a client moves the client.
+  const first = await page.evaluate(
+    (all) => all.findIndex(({ x, y }) => !document.elementFromPoint(x, y)?.closest('[data-client]')),
+    corners,
+  );
+  const path = [...corners.slice(first), ...corners.slice(0, first + 1)];
+
   await page.keyboard.down('Shift');
-  await page.mouse.move(left, top);
-  await page.mouse.down();
-  for (const [x, y] of [
-    [right, top],
-    [right, bottom],
-    [left, bottom],
-    [left, top],
-  ] as const) {
-    await page.mouse.move(x, y, { steps: 8 });
+  for (const [i, { x, y }] of path.entries()) {
+    await page.mouse.move(x, y, { steps: i === 0 ? 1 : 8 });
+    if (i === 0) await page.mouse.down();
   }
   await page.mouse.up();
   await page.keyboard.up('Shift');

@@ -101,6 +101,9 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   );
 }
 
+/** So many of the key's clients keep a card to dock at. */
+const MAX_ENTRY_NODES = 2;
+
 function keyNodesOf({ selectedKey, request }: RingScene, view: ClusterView): KeyNodes | undefined {
   if (selectedKey === undefined) return undefined;
 
@@ -108,7 +111,11 @@ function keyNodesOf({ selectedKey, request }: RingScene, view: ClusterView): Key
   const latest =
     request?.key === name ? request : [...view.requests.recent.values()].findLast(({ key }) => key === name);
   const asked = [...(latest?.targets ?? []), ...(latest?.replicas ?? [])].map(({ node }) => node);
-  const helpers = [latest?.via, latest?.coordinator, ...replicas.fallbacks, ...asked].filter(
+  const entries = [...view.requests.entries.values()]
+    .filter((entry) => view.requests.recent.get(entry.request)?.key === name)
+    .slice(-MAX_ENTRY_NODES)
+    .map(({ via }) => via);
+  const helpers = [...entries, latest?.via, latest?.coordinator, ...replicas.fallbacks, ...asked].filter(
     (node): node is NodeId => node !== undefined && node !== 'lab',
   );
   return {

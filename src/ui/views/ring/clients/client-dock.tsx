@@ -8,7 +8,7 @@ import { ValueChip } from '../cards/value-chip';
 import type { Point } from '../geometry/ring-geometry';
 import { DOCK_EM } from '../layout/card-sizes';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
-import type { DockSlot } from './dock-slots';
+import { type DockSlot, mayBeCut } from './dock-slots';
 import type { Dock } from './use-docks';
 
 export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
@@ -143,7 +143,9 @@ function Slot({ slot, dock: { client, others } }: { readonly slot: DockSlot; rea
 
   switch (slot.kind) {
     case 'value':
-      return <ValueChip aria-hidden chip={slot.chip} className="h-[1.45em]!" />;
+      return (
+        <ValueChip aria-hidden chip={slot.chip} className={`h-[1.45em]! ${mayBeCut(slot.chip) ? '' : 'shrink-0'}`} />
+      );
     case 'quorum':
       return (
         <span aria-hidden translate="no" data-part="quorum-slots" className="truncate text-ink-2">

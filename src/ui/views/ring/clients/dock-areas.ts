@@ -47,7 +47,7 @@ const SEEDS = [
 /** In units of 1 em of cable. */
 const COSTS = { inward: 2.5, sideways: 2, coversLink: 5, shift: 1.5 };
 /** How far an area may be moved along its node's edge, as shares of its width. */
-const SHIFTS = [0, -0.35, 0.35, -1.05, 1.05];
+const SHIFTS = [0, -0.35, 0.35, -1.05, 1.05, -1.6, 1.6];
 const STEP_EM = 0.4;
 const MARGIN_PX = 3;
 const MAX_LINES = 5;

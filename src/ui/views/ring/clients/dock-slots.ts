@@ -77,14 +77,17 @@ function answersOf({ needed, nodes }: NonNullable<ClientAnnotation['quorum']>, i
   return Array.from({ length: needed }, (_, i) => ({ text: nodes[i] ? `${nodes[i]}✓` : missing, node: nodes[i] }));
 }
 
+const chipEm = ({ name = '', short }: Chip): number => textEm(`${name} ${short.text}`.trim()) + CHIP_FRAME_EM;
+
+/** A short value, or a version's name alone, keeps its width. */
+export const mayBeCut = (chip: Chip): boolean => chipEm(chip) > WIDTHS_EM.cutValue;
+
 function widthEm(slot: DockSlot, isCut: boolean): number {
   switch (slot.kind) {
     case 'name':
       return WIDTHS_EM.icon + Math.min(WIDTHS_EM.maxName, textEm(slot.text));
-    case 'value': {
-      const whole = textEm(`${slot.chip.name ?? ''} ${slot.chip.short.text}`.trim()) + CHIP_FRAME_EM;
-      return isCut ? Math.min(whole, WIDTHS_EM.cutValue) : whole;
-    }
+    case 'value':
+      return isCut && mayBeCut(slot.chip) ? WIDTHS_EM.cutValue : chipEm(slot.chip);
     case 'quorum':
       return textEm([slot.label, ...slot.answers.map(({ text }) => text)].join(' '));
     case 'why':

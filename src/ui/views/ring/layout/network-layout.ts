@@ -111,8 +111,8 @@ function cardOptions(request: NetworkRequest, variants: readonly Variant[]): rea
     .sort((a, b) => a.cost - b.cost);
 }
 
-/** Each step to a smaller tile has a cost, and a tile without a name has more than a missing strip. */
-const TILE_COSTS = { step: 0.45, nameless: 5 };
+/** Each step to a smaller tile has a cost, but even tiles without names cost less than hiding the clients. */
+const TILE_COSTS = { step: 0.45, nameless: 2 };
 
 const tileOptions = (tiles: readonly CardSize[], variants: readonly Variant[]): readonly Option[] =>
   tiles
