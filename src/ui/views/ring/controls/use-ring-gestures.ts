@@ -96,7 +96,9 @@ export function useRingGestures({ links, points, canCut, targetAt, click, openMe
 
   const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
     const oneWay = event.altKey || event.shiftKey;
-    const target = isOnControl(event) ? undefined : targetAt(at, oneWay);
+    const found = targetAt(at, oneWay);
+    // A card's name and values are buttons, and still belong to their node.
+    const target = isOnControl(event) && found?.kind !== 'node' ? undefined : found;
     updateHover(target && { target, at, oneWay });
   };
 
