@@ -10,6 +10,8 @@ import { mountLaboratory, mountLesson } from '../testing/mount-page';
 
 const SEAT = 'seat:14C';
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
+/** A value or a client can be clicked, but would be drawn anyway. */
+const PICTURE_OBJECTS = '[data-card] [aria-haspopup=dialog], [data-client] [aria-pressed]';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
@@ -57,10 +59,12 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   expect(textProblems()).toEqual([]);
   expect(all('[aria-label=Mechanisms] :is([aria-live], [role=status], [role=alert])')).toEqual([]);
   expect(elementsToSvg(pictureParts(document, '[data-diagram=ring]'))).toMatch(/hint for n4.*The versions of/s);
-  const controls = all(CONTROLS).filter(
-    (each) => each.checkVisibility({ opacityProperty: true }) && each.closest('.sr-only') === null,
-  );
-  expect(controls.length, controls.map((each) => each.ariaLabel ?? each.textContent).join('|')).toBeLessThanOrEqual(55);
+  const controls = all(CONTROLS)
+    .filter((each) => each.checkVisibility({ opacityProperty: true }) && each.closest('.sr-only') === null)
+    .filter((each) => !each.matches(PICTURE_OBJECTS))
+    .map((each) => each.ariaLabel ?? each.textContent);
+  expect(controls).toEqual(expect.arrayContaining(['Put', 'Crash n1', 'More actions for n1']));
+  expect(controls.length, controls.join('|')).toBeLessThanOrEqual(55);
 });
 
 it('shows a handoff after the heal without the outdated verdicts of gossip', async () => {
