@@ -17,7 +17,7 @@ import { mergeCallSchema, mergeFunctionSchema, mergeImportsSchema } from './vers
 export const MAX_WORKER_NODES = 64;
 /** The allowed numbers of leaves in a Merkle tree. */
 const MERKLE_BUCKETS: readonly number[] = [4, 8, 16, 32, 64, 128, 256, 512, 1024];
-const NODE_NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,31}$/;
+export const NODE_NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,31}$/;
 
 const byteCountSchema = (min: number) =>
   z

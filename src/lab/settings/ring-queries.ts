@@ -6,6 +6,7 @@ import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { Settings } from '../../protocol/settings';
 
 export { ownedShares, type Ring } from '../../protocol/ring/ring';
+export { NODE_NAME } from '../../protocol/settings';
 
 /** Returns the ring after applying the membership `changes`. The result is memoised. */
 export const ringOf = (settings: Settings, changes: readonly RingChange[] = []): Ring => sharedRing(settings, changes);

@@ -1,9 +1,11 @@
 // Dialog for adding a node or replacing the selected one. Previews the share of keys that would move.
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, useId, useState } from 'react';
 import { type NodeId, nodeId } from '../../../../base/ids';
 import type { AddNodeOptions } from '../../../../lab/api/lab-api';
+import { NODE_NAME } from '../../../../lab/settings/ring-queries';
 import { isResponsive } from '../../../../trace/facts/faults';
 import { nodesText } from '../../../../trace/story/statements/wording';
+import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';
@@ -48,8 +50,13 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
   const change = (part: Partial<Fields>) => setFields({ ...fields, ...part });
   const { sides, side, seeds, unreachable } = useSideToJoin(fields, replaces);
 
+  const nameError = nameErrorOf(fields.id.trim(), view);
+  const errorId = useId();
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
+    if (nameError !== undefined) return;
+
     const firstOfSide = side && seeds.find((node) => node !== replaces);
     const seed = seeds.find((node) => node === fields.seed) ?? firstOfSide ?? '';
     const options = toAddNodeOptions({ ...fields, seed });
@@ -69,7 +76,7 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="primary" type="submit" form="add-node" disabled={!canAct}>
+          <Button look="primary" type="submit" form="add-node" disabled={!canAct || nameError !== undefined}>
             {replaces === undefined ? 'Add the node' : `Replace ${replaces}`}
           </Button>
         </>
@@ -77,8 +84,18 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
     >
       <form id="add-node" onSubmit={submit} className="space-y-3">
         <Labelled label="Name">
-          <Input value={fields.id} placeholder={nextNodeName(view)} maxLength={32} onChange={(id) => change({ id })} />
+          <Input
+            value={fields.id}
+            placeholder={nextNodeName(view)}
+            maxLength={32}
+            aria-invalid={nameError !== undefined}
+            aria-describedby={errorId}
+            onChange={(id) => change({ id })}
+          />
         </Labelled>
+        <p id={errorId} role="status" className="text-xs text-bad empty:sr-only">
+          {nameError}
+        </p>
         {side !== undefined && (
           <Labelled label="Side of the partition">
             <Select value={side.name} options={[]} onChange={(name) => change({ side: name })}>
@@ -100,7 +117,7 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
             />
           </Labelled>
         )}
-        <KeyMovementLine fields={fields} replaces={replaces} />
+        {nameError === undefined && <KeyMovementLine fields={fields} replaces={replaces} />}
         <details>
           <summary className="cursor-pointer text-ink-2 hover:text-ink">More options</summary>
           <div className="mt-2 grid grid-cols-2 gap-3">
@@ -126,6 +143,15 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
       </form>
     </DialogFrame>
   );
+}
+
+/** Without a name, the node gets the next free one. */
+function nameErrorOf(name: string, view: ClusterView): string | undefined {
+  if (name === '') return undefined;
+  if (!NODE_NAME.test(name)) return 'Use only the letters a to z, digits, - and _, and start with a letter or digit.';
+  if (!view.cluster.everyNode.includes(nodeId(name))) return undefined;
+
+  return `The name ${name} has been used in this cluster. Choose a new one, such as ${nextNodeName(view)}.`;
 }
 
 /** By default, the node joins the side of the node that it replaces, that of its datacenter, or else the largest. */
@@ -160,13 +186,12 @@ const toAddNodeOptions = (fields: Fields): AddNodeOptions => ({
 
 const MAX_COUNTED_KEYS = 2000;
 
-/** Shows the share of keys that would move. Renders nothing if the node name is already in use. */
+/** Shows the share of keys that would move. */
 function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readonly replaces: NodeId | undefined }) {
   const { config } = useLab();
   const { view } = useView();
-  const { changes, members } = view.ring;
+  const { changes } = view.ring;
   const id = nodeId(fields.id.trim() === '' ? nextNodeName(view) : fields.id.trim());
-  if (members.some((member) => member.id === id)) return null;
   const member = { rack: undefined, ...toAddNodeOptions(fields), id, capacity: parseCapacity(fields) };
   const change =
     replaces === undefined
