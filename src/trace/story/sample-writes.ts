@@ -25,10 +25,16 @@ export const sampleDescription = (key: string): string => `Description of ${key}
 
 /** The first value of the one sample key in which the replicas will differ. */
 export const SAMPLE_STOCK = '10 in stock';
+/** Its second value, which one replica misses. */
+export const UPDATED_STOCK = '9 in stock';
 
 interface Request extends Write {
   readonly key?: string;
 }
+
+/** This write is narrated, but it is the view's own, so the picture has no client for it. */
+export const isSampleUpdate = ({ client, key = '', value }: Request): boolean =>
+  client === undefined && /^item:\d+$/.test(key) && value?.preview === UPDATED_STOCK;
 
 /** Added keys, and the samples in runs of earlier releases, have no client. */
 export function isMerkleSample({ client, key = '', value }: Request): boolean {

@@ -4,7 +4,7 @@ import { addTime, type NodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { MerkleSurvey, ReplicaPair } from '../../../lab/inspection/queries';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription } from '../../../trace/story/sample-writes';
+import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription, UPDATED_STOCK } from '../../../trace/story/sample-writes';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { actInTurn } from '../../actions/action-runner';
 import type { Actions } from '../../actions/actions';
@@ -86,7 +86,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   toast.dismiss('partition'); // its advice is for the client form
-  const update = lab.put(key, '9 in stock', { ...options, via: writers[0] ?? '' });
+  const update = lab.put(key, UPDATED_STOCK, { ...options, via: writers[0] ?? '' });
   await Promise.all([update, lab.runFor(lab.config.requestTimeoutMs)]); // until the coordinator stops trying the others
   selectKeyAndFillForm(key);
 }

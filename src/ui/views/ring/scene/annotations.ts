@@ -9,7 +9,7 @@ import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { returnedValues } from '../../../../trace/events/response-values';
 import { partitionStart } from '../../../../trace/facts/partition';
-import { isSampleRequest } from '../../../../trace/story/sample-writes';
+import { isSampleRequest, isSampleUpdate } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { durationText } from '../../../format/numbers';
@@ -116,6 +116,7 @@ export function annotationsOf(
   );
   const clients = requests
     .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
+    .filter((request) => !isSampleUpdate(request))
     .filter(({ client }) => !stalled.some(({ name }) => name === client))
     .flatMap((request): ClientAnnotation | [] => {
       const isCurrent =
