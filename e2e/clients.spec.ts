@@ -33,7 +33,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await clientTab(page, 'laptop').click();
   await press('Get');
   await expect(client(page)).toContainText(/laptop has context n\d:1 from its last get/);
-  await expect(value).toHaveValue('["pen","cup"]'); // a response never rewrites it
+  await expect(value).toHaveValue('["pen"]'); // what laptop has read
 
   await lasso(page, ['n1', 'n2']);
   await chooseVia('n1');
@@ -41,7 +41,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await press('Put');
   await expect(operations(page).last()).toContainText(/^laptop put .*ok · 2 acks \(W=2\)/);
   await clientTab(page, 'phone').click();
-  await expect(value).toHaveValue('["pen"]'); // each client has its own form fields
+  await expect(value).toHaveValue('["pen"]'); // what phone last wrote
   await chooseVia('n4');
   await showTab(page, 'Versions');
   for (const text of ['["pen","cup"]', '["pen","mug"]']) {
@@ -61,17 +61,17 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await expect(versionWrittenBy('phone')).toHaveCount(3);
   await expect(versionWrittenBy('laptop')).toHaveCount(1);
 
+  await expect(value).toHaveValue('');
   await client(page).getByRole('button', { name: 'Resolve…' }).click();
   await page.getByRole('button', { name: 'Put merged value' }).click();
   const current = page.locator('[data-version][data-status=current]');
   await expect(current).toContainText('pen, ink, mug');
-  await press('use its value');
   await expect(value).toHaveValue('["pen","ink","mug"]');
   await press('Put');
   await expect(current).toContainText(/^D6.*pen, ink, mug/);
 });
 
-test('a get leaves the Value field unchanged, and “use its value” fills it with the value that was read', async ({
+test('a get leaves typed text in the Value field, and “use its value” fills it with the value that was read', async ({
   page,
 }) => {
   await openQuiet(page);

@@ -62,7 +62,7 @@ test('a stale read can be made by hand in projector mode, and its row offers Why
   await expect(operations(page).last().getByRole('button', { name: /^Why/ })).toBeInViewport({ ratio: 1 });
 });
 
-test('the via menu names the sides of a partition, and a blind put leaves the Value box alone', {
+test('the via menu names the sides of a partition, and the Value box is empty after siblings', {
   tag: '@nightly',
 }, async ({ page }) => {
   await openQuiet(page);
@@ -71,7 +71,7 @@ test('the via menu names the sides of a partition, and a blind put leaves the Va
   await clientTab(page, 'laptop').click();
   await putByHand(page, 'cart', '["ink"]');
   await expect(client(page).getByRole('button', { name: 'use their merge' })).toBeVisible();
-  await expect(client(page).getByLabel('Value')).toHaveValue('["ink"]');
+  await expect(client(page).getByLabel('Value')).toHaveValue('');
 
   await inPage(page, (lab) => lab.partition([['n1', 'n4']]).then(() => lab.kill('n5')));
   await client(page).getByRole('button', { name: /via/ }).click();

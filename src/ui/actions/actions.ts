@@ -23,7 +23,7 @@ import { modeOf } from '../playback/clock';
 import { playbackOf } from '../playback/store';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
-import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
+import { withResponse, withSentValue } from '../state/client-form';
 import { changeForm, formOptions } from '../state/clients';
 import { routeOf } from '../state/plugs';
 import { useUiStore } from '../state/ui-store';
@@ -94,7 +94,8 @@ interface ClientRequest {
   readonly content: unknown;
   readonly usesContext?: boolean;
   readonly work: (by: Lab | LabClient) => Promise<OperationResult>;
-  readonly follow?: (form: ClientForm, result: OperationResult) => ClientForm;
+  /** The value of a put. */
+  readonly written?: PlainValue;
 }
 
 const DOUBLE_CLICK_MS = 500;
@@ -121,7 +122,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     await writeBatch('write the sample keys', write);
   };
 
-  const sendRequest = ({ client, op, name = op, key, content, usesContext, work, follow }: ClientRequest) => {
+  const sendRequest = ({ client, op, name = op, key, content, usesContext, work, written }: ClientRequest) => {
     const by = client === undefined ? lab : lab.client(client);
     const send = async () => {
       notifyIfPaused(lab);
@@ -133,7 +134,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     const showResponse = async (result: OperationResult) => {
       if (client !== undefined) {
         const merged = await mergeSiblingsIfSafe(lab, result);
-        changeForm(client, (form) => withResponse(follow?.(form, result) ?? form, result, merged));
+        changeForm(client, (form) => withResponse(form, result, { key, written, merged }));
       }
       if ('wait' in by) await waitForReplicas(lab, by, result.request);
       await notifyIfFailed(lab, op, key, result);
@@ -152,6 +153,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     put(client: string, key: string, value: PlainValue, given: ClientPutOptions) {
       const options = { ...formOptions(client, 'put'), ...given };
       const { plug, entry } = routeOf(lab, client, key);
+      changeForm(client, (form) => withSentValue(form, key, value));
       return sendRequest({
         client,
         op: 'put',
@@ -160,7 +162,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         content: [toValueInput(value), options, plug],
         usesContext: given.blind !== true,
         work: (by) => by.put(key, value, { ...entry(), ...options }),
-        follow: (form, result) => formAfterPut(form, value, result),
+        written: value,
       });
     },
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */

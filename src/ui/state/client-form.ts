@@ -1,5 +1,7 @@
-// One client's form state and how responses update it. The causal context is not here; it comes from the trace.
+// One client's form state and how responses update it. The causal context is not here, and neither is what the client
+// last read or wrote: both come from the trace.
 
+import { dropOldest } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import { errorMessageOf } from '../../base/lab-error';
 import { parseClientName } from '../../lab/api/client-requests';
@@ -15,10 +17,23 @@ interface LastResponse {
   readonly result?: OperationResult;
 }
 
-export interface ClientForm {
-  readonly key: string;
+export interface ValueInput {
   readonly text: string;
   readonly type: ValueType;
+}
+
+/** What the value box has for a key, in place of what the client last read or wrote. */
+export interface Draft extends ValueInput {
+  /** The user has typed it and not sent it. Any other draft ends with the client's next response for the key. */
+  readonly typed: boolean;
+}
+
+export interface ClientForm {
+  readonly key: string;
+  /** By key, the most recent last. */
+  readonly drafts: ReadonlyMap<string, Draft>;
+  /** The key for which the user typed a value before they began to edit the key. */
+  readonly retypedKey?: string | undefined;
   /** The node, region or `auto` that the user has chosen. Undefined until then. `plugOf` says what applies. */
   readonly via: string | undefined;
   /** The client's latest request when the user last chose `via`. */
@@ -27,78 +42,118 @@ export interface ClientForm {
   readonly blind: boolean;
   /** Per-request quorum levels, which override the cluster's R and W. */
   readonly quorum: QuorumOptions;
-  /** The value field has edits that have not been written. Selecting another key then leaves the form alone. */
-  readonly typed: boolean;
   /** The last response with its full value. The trace keeps only value previews. */
   readonly given: LastResponse | undefined;
+  /** The full values of the responses before it, the latest first. */
+  readonly earlier: readonly LastResponse[];
 }
 
 export const DEFAULT_FORM: ClientForm = {
   key: 'cart:alice',
-  text: '["pen","ink"]',
-  type: 'auto',
+  drafts: new Map(),
   via: undefined,
   blind: false,
   quorum: {},
-  typed: false,
   given: undefined,
+  earlier: [],
 };
-
-/** The items that tell the first carts of the clients apart, so that a first conflict can be read. */
-const FIRST_ITEMS = ['ink', 'cup', 'map', 'tea', 'oil', 'jam', 'gum', 'nut'];
-
-/** The form with which the client at this position in the list of clients starts. */
-export const firstFormOf = (position: number): ClientForm => ({
-  ...DEFAULT_FORM,
-  text: JSON.stringify(['pen', FIRST_ITEMS[position] ?? FIRST_ITEMS[0]]),
-});
 
 /** More client tabs would not fit in the panel. */
 export const MAX_CLIENTS = 8;
+/** Beyond this number, a client's oldest draft is dropped. */
+const MAX_DRAFTS = 50;
+const MAX_EARLIER_RESPONSES = 50;
 
 /** Returns an error message for an invalid client name, otherwise undefined. */
 export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
-export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): ClientForm => ({
+/** For a key that was chosen elsewhere than in the form's key field. */
+export const withKey = (form: ClientForm, key: string): ClientForm => ({ ...form, key, retypedKey: undefined });
+
+export const withTypedKey = (form: ClientForm, key: string): ClientForm => ({
   ...form,
-  ...change,
-  typed: form.typed || change.text !== undefined || change.type !== undefined,
+  key,
+  retypedKey: form.drafts.get(form.key)?.typed ? form.key : form.retypedKey,
 });
 
-export const formAfterPut = (form: ClientForm, value: PlainValue, { outcome }: OperationResult): ClientForm =>
-  outcome === 'ok' && formHoldsValue(form, value) ? { ...form, typed: false } : form;
-
-/** Replaces the value field with the value from the last response. */
-export const adoptLastValue = (form: ClientForm): ClientForm => ({
-  ...withValue(form, form.given?.single),
-  typed: false,
-});
-
-/** Whether `adoptLastValue` would change the form. */
-export function canAdoptLastValue(form: ClientForm): boolean {
-  const value = form.given?.single;
-  return value !== undefined && !formHoldsValue(form, value);
+export function withDraft(form: ClientForm, key: string, draft: Draft | undefined): ClientForm {
+  const drafts = new Map(form.drafts);
+  drafts.delete(key);
+  if (draft !== undefined) drafts.set(key, draft);
+  dropOldest(drafts, MAX_DRAFTS);
+  return { ...form, drafts };
 }
 
-function formHoldsValue(form: ClientForm, value: PlainValue): boolean {
-  const read = parseValueInput(form.text, form.type);
+/** Puts a value into the box, until the client's next response for the form's key. */
+export const withValue = (form: ClientForm, value: PlainValue): ClientForm =>
+  withDraft(form, form.key, { ...inputOf(value), typed: false });
+
+/** The box keeps a value that is on its way, and one whose put has failed. It also keeps another that the user typed. */
+export function withSentValue(before: ClientForm, key: string, value: PlainValue): ClientForm {
+  const { drafts, retypedKey } = before;
+  const draft = drafts.get(key);
+  const isSent = (input: Draft | undefined) => input !== undefined && holdsValue(input, value);
+  if (draft?.typed && draft.text !== '' && !isSent(draft)) return before;
+
+  const hasMoved = retypedKey !== undefined && isSent(drafts.get(retypedKey));
+  const form = hasMoved ? withDraft(before, retypedKey, undefined) : before;
+  const input = draft !== undefined && isSent(draft) ? draft : inputOf(value);
+  return withDraft({ ...form, retypedKey: undefined }, key, { ...input, typed: false });
+}
+
+interface Answered {
+  readonly key: string;
+  /** The value of a put. */
+  readonly written?: PlainValue | undefined;
+  /** The merge of any siblings. */
+  readonly merged?: PlainValue | undefined;
+}
+
+/** Lets the box show the response, unless it has unsent text or the value of a put that has not succeeded yet. */
+export function withResponse(
+  before: ClientForm,
+  result: OperationResult,
+  { key, written, merged }: Answered,
+): ClientForm {
+  const { request, siblings, outcome } = result;
+  // The response to an earlier request may have taken a queued put's value out of the box.
+  const isLost = written !== undefined && outcome !== 'ok' && !before.drafts.has(key);
+  const form = isLost ? withSentValue(before, key, written) : before;
+  if (siblings === undefined) return form;
+
+  const earlier = form.given ? [{ request: form.given.request, single: form.given.single }, ...form.earlier] : [];
+  const answered = {
+    ...form,
+    given: { request, result, single: siblings.length > 1 ? merged : siblings[0] },
+    earlier: earlier.slice(0, MAX_EARLIER_RESPONSES),
+  };
+
+  const draft = form.drafts.get(key);
+  if (draft === undefined || (draft.typed && draft.text !== '')) return answered;
+
+  const isPending = written !== undefined && (outcome !== 'ok' || !holdsValue(draft, written));
+  return isPending ? answered : withDraft(answered, key, undefined);
+}
+
+/** Keeps only what the user has typed. */
+export const withoutResponses = (form: ClientForm): ClientForm => ({
+  ...form,
+  given: undefined,
+  earlier: [],
+  drafts: new Map([...form.drafts].filter(([, { typed }]) => typed)),
+});
+
+export function holdsValue({ text, type }: ValueInput, value: PlainValue): boolean {
+  const read = parseValueInput(text, type);
   if (!read.ok) return false;
+
   const current = toValueInput(read.value);
   const other = toValueInput(value);
   return current.text === other.text && current.type === other.type;
 }
 
-/** Keeps a response's value for `adoptLastValue`. `merged` is the merge of any siblings. The value field never changes. */
-export function withResponse(form: ClientForm, result: OperationResult, merged?: PlainValue): ClientForm {
-  const { request, siblings } = result;
-  if (siblings === undefined) return form;
-  return { ...form, given: { request, result, single: siblings.length > 1 ? merged : siblings[0] } };
-}
-
-export function withValue(form: ClientForm, value: PlainValue | undefined): ClientForm {
-  if (value === undefined || formHoldsValue(form, value)) return form;
+/** Writes a value as the user would type it. It names its type only if `auto` would choose another. */
+export function inputOf(value: PlainValue): ValueInput {
   const { text, type } = toValueInput(value);
-  const auto = parseValueInput(text, 'auto');
-  const isPlain = auto.ok && toValueInput(auto.value).type === type;
-  return { ...form, text, type: isPlain ? 'auto' : type };
+  return { text, type: holdsValue({ text, type: 'auto' }, value) ? 'auto' : type };
 }

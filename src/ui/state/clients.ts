@@ -4,17 +4,21 @@ import { omitUndefined } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import { quorumField } from '../../lab/settings/quorum-queries';
 import type { Operation } from '../../trace/events/event';
-import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
+import {
+  type ClientForm,
+  DEFAULT_FORM,
+  MAX_CLIENTS,
+  validateClientName,
+  withKey,
+  withoutResponses,
+} from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
 export const KEY_INPUT_ID = 'client-key';
 const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', 'robot'] as const;
 
-const FIRST_FORMS = NAMES.map((_, position) => firstFormOf(position));
-
-export const formOf = ({ forms, clients }: UiState, client: string): ClientForm =>
-  forms.get(client) ?? FIRST_FORMS[clients.indexOf(client)] ?? DEFAULT_FORM;
+export const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
 
 export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
 
@@ -32,25 +36,27 @@ export function changeForm(client: string, change: (form: ClientForm) => ClientF
 /** Called when switching clusters, because the old cluster's responses do not apply to the new one. */
 export function clearLastResponses(): void {
   const { forms, choose } = useUiStore.getState();
-  choose({ forms: new Map([...forms].map(([name, form]) => [name, { ...form, given: undefined }])) });
+  choose({ forms: new Map([...forms].map(([name, form]) => [name, withoutResponses(form)])) });
 }
 
-/** Selects a key and copies it into the active form, unless the form has an unsaved value. */
+/** Selects a key and copies it into the active form. */
 export function selectKeyAndFillForm(key: string): void {
   const { client, select } = useUiStore.getState();
   select({ selectedKey: key });
-  changeForm(client, (form) => (form.typed ? form : { ...form, key }));
+  changeForm(client, (form) => withKey(form, key));
 }
 
-/** Makes a client active. An untouched form inherits the previous client's key, R and W. */
+/** Makes a client active. The key stays, and an untouched form also inherits the previous client's R and W. */
 export function activateClient(name: string): void {
   const { client, forms, choose } = useUiStore.getState();
   const {
     key,
     quorum: { r, w },
   } = formOf(useUiStore.getState(), client);
-  choose({ client: name });
-  if (!forms.has(name)) changeForm(name, (form) => ({ ...form, key, quorum: omitUndefined({ r, w }) }));
+  if (name === client) return;
+
+  const form = forms.get(name) ?? { ...DEFAULT_FORM, quorum: omitUndefined({ r, w }) };
+  choose({ client: name, forms: new Map(forms).set(name, withKey(form, key)) });
 }
 
 /** Activates a client, which a program or a link may have named. Returns false if the form cannot take it. */
@@ -67,8 +73,10 @@ export function adoptClient(name: string): boolean {
 /** Switches to the client that received the siblings, because its causal context covers them all. */
 export function openResolveDialog(response: { request: RequestId; key: string; client: string | undefined }): void {
   const { clients, client, select, choose } = useUiStore.getState();
+  const reader = clients.find((name) => name === response.client) ?? client;
   select({ selectedKey: response.key, selectedRequest: response.request });
-  choose({ dialog: 'resolve', client: clients.find((name) => name === response.client) ?? client });
+  changeForm(reader, (form) => withKey(form, response.key));
+  choose({ dialog: 'resolve', client: reader });
 }
 
 /** Adds and activates a client. Returns its name, or undefined at the limit. */
@@ -99,14 +107,15 @@ export function renameClient(from: string, to: string): string | undefined {
 
 /** Removes a client unless it is the last one. Its writes remain in the cluster. */
 export function removeClient(name: string): void {
-  const { clients, client, forms, choose } = useUiStore.getState();
+  const { clients, client, choose } = useUiStore.getState();
   const remaining = clients.filter((each) => each !== name);
   const [first] = remaining;
   if (first === undefined) return;
-  const kept = new Map(forms);
+  if (client === name) activateClient(remaining[Math.min(clients.indexOf(name), remaining.length - 1)] ?? first);
+
+  const kept = new Map(useUiStore.getState().forms);
   kept.delete(name);
-  const next = remaining[Math.min(clients.indexOf(name), remaining.length - 1)] ?? first;
-  choose({ clients: remaining, client: client === name ? next : client, forms: kept });
+  choose({ clients: remaining, forms: kept });
 }
 
 /** Focuses the client form, first opening the panel that contains it. */

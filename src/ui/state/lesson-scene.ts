@@ -7,7 +7,7 @@ import type { NarratedShow } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
 import { DIAGRAM_PARTS, type DiagramPart } from '../../course/parts';
 import type { Run } from '../../lab/runs/run-file';
-import { withValue } from './client-form';
+import { withKey, withoutResponses, withValue } from './client-form';
 import { changeForm } from './clients';
 import { useUiStore } from './ui-store';
 
@@ -75,6 +75,9 @@ function fillLessonForms({ commands }: Run, time: LabTime, shownKey: string | un
   for (const client of useUiStore.getState().clients) {
     const value = (puts.findLast((put) => put.client === client) ?? puts.at(-1))?.value;
     const plain = value?.type === 'string' ? value.text : value?.type === 'json' ? value.json : undefined;
-    changeForm(client, (form) => withValue({ ...form, key }, plain));
+    changeForm(client, (before) => {
+      const form = withKey(withoutResponses(before), key);
+      return plain === undefined ? form : withValue(form, plain);
+    });
   }
 }

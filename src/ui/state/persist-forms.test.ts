@@ -8,6 +8,24 @@ import { useWorkload } from './workload';
 vi.mock('../../lab/browser-session/page-hidden');
 afterEach(() => vi.unstubAllGlobals());
 
+it.each([true, false])(
+  'opens the value of an earlier release’s form, typed: %s, and saves it with its key',
+  (typed) => {
+    const value = { text: 'de ad', type: 'bytes', typed };
+    const forms = { phone: { key: 'blob', value, via: 'n2', blind: true } };
+    const stored = new Map([['ringside.fields', JSON.stringify({ client: 'phone', forms })]]);
+    vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+
+    for (let reload = 0; reload < 2; reload++) {
+      useUiStore.setState({ forms: new Map() });
+      persistForms();
+      const drafts = new Map([['blob', value]]);
+      expect(useUiStore.getState().forms.get('phone')).toMatchObject({ key: 'blob', drafts, via: 'n2', blind: true });
+      vi.mocked(onPageHidden).mock.lastCall?.[0]();
+    }
+  },
+);
+
 it('reads forms that were saved without a workload, and keeps the workload across the next reload', () => {
   const stored = new Map([['ringside.fields', '{"client":"laptop","forms":{}}']]);
   vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });

@@ -13,8 +13,14 @@ import { useUiStore } from './ui-store';
 import { useWorkload } from './workload';
 
 const STORAGE_KEY = 'ringside.fields';
-/** If a form's value is longer than this, the form is saved without the value. */
+/** A draft that is longer than this is not saved. */
 const MAX_VALUE_LENGTH = 10_000;
+
+const draftSchema = z.object({
+  text: z.string(),
+  type: z.enum(['auto', 'string', 'json', 'bytes']),
+  typed: z.boolean(),
+});
 
 const fieldsSchema = z.object({
   client: z.string(),
@@ -26,9 +32,10 @@ const fieldsSchema = z.object({
     z.string(),
     z.object({
       key: z.string(),
-      value: z
-        .object({ text: z.string(), type: z.enum(['auto', 'string', 'json', 'bytes']), typed: z.boolean() })
-        .optional(),
+      drafts: z.array(z.tuple([z.string(), draftSchema])).default([]),
+      retypedKey: z.string().optional(),
+      /** Earlier releases had one draft, which belongs to `key`. */
+      value: draftSchema.optional(),
       via: z.string(),
       /** Without this, a `via` of `auto` means that the user has chosen nothing. */
       choseAuto: z.boolean().optional(),
@@ -62,16 +69,17 @@ export function persistForms(): void {
 
 type StoredForm = z.output<typeof fieldsSchema>['forms'][string];
 
-const fromStoredForm = ({ value, via, choseAuto, ...fields }: StoredForm): ClientForm => ({
+const fromStoredForm = ({ value, drafts, via, choseAuto, ...fields }: StoredForm): ClientForm => ({
   ...DEFAULT_FORM,
   ...fields,
-  ...value,
+  drafts: new Map(value === undefined ? drafts : [[fields.key, value]]),
   via: via === 'auto' && !choseAuto ? undefined : via,
 });
 
-const toStoredForm = ({ key, text, type, typed, via, blind, quorum }: ClientForm) => ({
+const toStoredForm = ({ key, drafts, retypedKey, via, blind, quorum }: ClientForm) => ({
   key,
-  ...(text.length > MAX_VALUE_LENGTH ? {} : { value: { text, type, typed } }),
+  drafts: [...drafts].filter(([, { text }]) => text.length <= MAX_VALUE_LENGTH),
+  retypedKey,
   via: via ?? 'auto',
   choseAuto: via === 'auto',
   blind,

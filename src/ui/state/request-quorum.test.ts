@@ -7,13 +7,13 @@ import { useUiStore } from './ui-store';
 import { useWorkload } from './workload';
 
 it('a new cluster resets the entry nodes of the clients and the traffic, and keeps what the user typed', async () => {
-  changeForm('laptop', (form) => ({ ...form, via: 'n4', text: 'cup' }));
+  changeForm('laptop', (form) => ({ ...form, via: 'n4', key: 'cup' }));
   useWorkload.setState({ via: [nodeId('n2')] });
 
   const lab = await create();
   prepareClientsFor(lab.config);
   await lab.close();
 
-  expect(formOf(useUiStore.getState(), 'laptop')).toMatchObject({ via: undefined, text: 'cup' });
+  expect(formOf(useUiStore.getState(), 'laptop')).toMatchObject({ via: undefined, key: 'cup' });
   expect(useWorkload.getState().via).toBeUndefined();
 });

@@ -443,8 +443,8 @@ it('a value lights up its version under the pointer, and a click offers it whole
   expect(all('[role=menu]')).toEqual([]);
   await expect.element(page.getByRole('dialog')).toHaveTextContent(/vector clock.*n1:\d/);
   await button('Copy into the form').click();
-  const { key, text } = formOf(useUiStore.getState(), 'phone');
-  expect([key, JSON.parse(text).note]).toEqual([KEY, 'aisle seat '.repeat(40)]);
+  const { key, drafts } = formOf(useUiStore.getState(), 'phone');
+  expect([key, JSON.parse(drafts.get(KEY)?.text ?? '').note]).toEqual([KEY, 'aisle seat '.repeat(40)]);
 });
 
 it('a frame between two renders shows no running timer beside the hint that its timeout caused', async () => {

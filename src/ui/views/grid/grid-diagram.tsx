@@ -54,7 +54,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const picture = isMoving ? transferPicture(grouping.nodes, view, moves) : keyPicture(grouping.nodes, view, key);
 
   const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} />;
-  const header = <NetworkHeader {...{ frame, scene, toolbar }} hasTitle={false} />;
+  const header = <NetworkHeader {...{ frame, scene, view, toolbar }} hasTitle={false} />;
   if (isCompact)
     return (
       <>

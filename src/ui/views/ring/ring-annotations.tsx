@@ -102,7 +102,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
       <LabelLayer placed={placed} />
       {hasHeader && (
         <NetworkHeader
-          {...{ frame, scene }}
+          {...{ frame, scene, view }}
           hasTitle={frame.stage.shape === 'plain'}
           toolbar={scene.controls !== 'none' && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
         />

@@ -6,7 +6,8 @@ import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { adoptLastValue, canAdoptLastValue } from '../../../state/client-form';
+import { useShows } from '../../../session/use-screen';
+import { holdsValue, withValue } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { useIsRestoring } from '../../../state/restoring';
 import { openDialog } from '../../../state/ui-store';
@@ -14,7 +15,7 @@ import { describeCausalContext, isBehindStoredClock } from './causal-context-tex
 import type { useClient } from './use-client';
 
 export function CausalContextLine({ client }: { readonly client: ReturnType<typeof useClient> }) {
-  const { name, form, known } = client;
+  const { name, form, known, box } = client;
   const { consistency, conflicts, versioning } = useLab().config;
   const sharesClock = versioning === 'plain' && consistency !== 'cp' && conflicts !== 'last-write-wins';
   const isOutdated = useViewSelector(
@@ -22,11 +23,12 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   );
   const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
+  const showsUserText = useShows('user-text');
   if (useIsRestoring(useLab())) return null; // the contexts come back with the history
 
   const gotSiblings = known !== undefined && returnedVersions(known).length > 1;
   const hasSiblings = gotSiblings && !form.blind;
-  const hasRead = known !== undefined && form.given?.request === known.request;
+  const received = known !== undefined && form.given?.request === known.request ? form.given.single : undefined;
   const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
   const text = describeCausalContext({
     client: name,
@@ -49,10 +51,14 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
           </Button>
         </>
       )}
-      {hasRead && canAdoptLastValue(form) && (
+      {showsUserText && received !== undefined && !holdsValue(box, received) && (
         <>
           {' · '}
-          <Button look="link" title="Copies it into the Value box" onClick={() => changeForm(name, adoptLastValue)}>
+          <Button
+            look="link"
+            title="Copies it into the Value box"
+            onClick={() => changeForm(name, (before) => withValue(before, received))}
+          >
             {gotSiblings ? 'use their merge' : 'use its value'}
           </Button>
         </>

@@ -16,9 +16,10 @@ import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
 import { activateClient, KEY_INPUT_ID } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
+import type { ValueBox } from '../../../state/value-box';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { RequestQueueLine } from './request-queue-line';
-import { useClient } from './use-client';
+import { useClient, VALUE_INPUT_ID } from './use-client';
 import { useViaText, ViaMenu, ViaMenuItems } from './via-menu';
 
 const TYPES = [
@@ -29,6 +30,8 @@ const TYPES = [
 ] as const;
 
 const BLIND_TOOLTIP = 'A blind put or delete is sent without a causal context, as if the client had never read the key';
+
+const placeholderOf = ({ lacks }: ValueBox): string => (lacks === 'siblings' ? 'merged value' : 'value');
 
 const LevelControl = prefetchedComponent(async () => (await import('../request-quorum/level-control')).LevelControl);
 const CausalContextLine = prefetchedComponent(async () => (await import('./causal-context-line')).CausalContextLine);
@@ -59,7 +62,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
         aria-label="Key"
         placeholder="key"
         value={form.key}
-        onChange={(typed) => client.edit({ key: typed })}
+        onChange={client.editKey}
         autoComplete="off"
         spellCheck={false}
       />
@@ -106,7 +109,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
 /** The form in one row, which a phone shows below the stage. In the column of a low window, it has two. */
 export function QuickForm() {
   const client = useClient();
-  const { form, read, edit } = client;
+  const { form, box, read, editKey, editValue } = client;
   const canSend = useCanAct() && form.key !== '';
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -127,13 +130,15 @@ export function QuickForm() {
     >
       <RequestQueueLine client={client.name} isOverPicture />
       <ClientMenu client={client} />
-      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={(key) => edit({ key })} />
+      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={editKey} />
       <Input
         {...field}
+        id={VALUE_INPUT_ID}
         aria-label="Value"
         aria-invalid={!read.ok}
-        value={form.text}
-        onChange={(text) => edit({ text })}
+        placeholder={placeholderOf(box)}
+        value={box.text}
+        onChange={(text) => editValue({ text })}
       />
       <Button look="primary" size="narrow" type="submit" disabled={!canSend || !read.ok} onClick={ignoreDoubleClick()}>
         Put
@@ -184,16 +189,17 @@ function ClientMenu({ client: { name } }: ClientProps) {
   );
 }
 
-function ValueField({ client: { form, read, edit } }: ClientProps) {
+function ValueField({ client: { box, read, editValue } }: ClientProps) {
   return (
     <div data-in-row="" className="space-y-1">
       <TextArea
+        id={VALUE_INPUT_ID}
         aria-label="Value"
         aria-invalid={!read.ok}
-        placeholder="value"
+        placeholder={placeholderOf(box)}
         rows={1}
-        value={form.text}
-        onChange={(text) => edit({ text })}
+        value={box.text}
+        onChange={(text) => editValue({ text })}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
@@ -211,13 +217,13 @@ function ValueField({ client: { form, read, edit } }: ClientProps) {
 
 /** The value type, blind writes and quorums. While these options are closed, it lists those that are in use. */
 function RequestOptions({ client }: ClientProps) {
-  const { form, read, edit } = client;
+  const { form, box, read, edit, editValue } = client;
   const hasOptions = useShows('extras');
   const isOpen = useUiStore((ui) => ui.showsOptions) && hasOptions;
   const needsQuorum = useShows('quorum-fields');
   const { r, w, pr, pw } = form.quorum;
   const showsLevel = datacenterNames(useLab().config).length > 1 && typeof r === 'string' && r === w && !pr && !pw;
-  const type = form.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === form.type)?.label}`;
+  const type = box.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === box.type)?.label}`;
   const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum || showsLevel ? '' : quorumOptionsText(form.quorum)}`;
   if (!isOpen && !needsQuorum && inUse === '') return null;
   return (
@@ -229,9 +235,9 @@ function RequestOptions({ client }: ClientProps) {
             <SegmentedControl
               small
               label="Stored as"
-              value={form.type}
+              value={box.type}
               options={TYPES}
-              onChange={(chosen) => edit({ type: chosen })}
+              onChange={(chosen) => editValue({ type: chosen })}
             />
             {read.ok && <span className="min-w-0 flex-1 truncate text-ink-2">{read.as}</span>}
           </div>

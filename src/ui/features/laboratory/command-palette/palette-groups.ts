@@ -9,11 +9,13 @@ import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
 import { navigate } from '../../../browser/address';
 import { TERMS } from '../../../components/glossary/terms';
 import { speedText } from '../../../format/numbers';
+import { useScreen } from '../../../session/use-screen';
 import { MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, focusClientForm, formOf } from '../../../state/clients';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
 import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../../../state/ui-store';
+import { valueBoxOf } from '../../../state/value-box';
 import { clientRequestHandlers } from '../client-panel/use-client';
 import { FIXED_SPEEDS } from '../playback/speed-panel';
 import { openDynamoExample } from '../sharing/dynamo-example';
@@ -196,10 +198,12 @@ const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX
 
 const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
-function clientItems({ actions, canAct }: PaletteContext): readonly PaletteItem[] {
+function clientItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const { client, clients } = useUiStore.getState();
   const form = formOf(useUiStore.getState(), client);
-  const { put, get, remove, read } = clientRequestHandlers(actions, client, form);
+  const showsUserText = useScreen.getState().shows['user-text'];
+  const box = valueBoxOf(form, { lab, view, client, clients, showsUserText });
+  const { put, get, remove, read } = clientRequestHandlers(actions, client, form, box);
   const disabled = !canAct || form.key === '';
   const key = shortLabel(form.key);
   const name = isolateRtl(client);
@@ -211,7 +215,7 @@ function clientItems({ actions, canAct }: PaletteContext): readonly PaletteItem[
       run: focusClientForm,
     },
     {
-      label: `Put ${key} = ${shortLabel(form.text)} as ${name}`,
+      label: `Put ${key} = ${box.lacks ? '…' : shortLabel(box.text)} as ${name}`,
       isCommon: true,
       words: ['write'],
       disabled: disabled || !read.ok,

@@ -4,6 +4,7 @@ import { parseMechanism, parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { presentRecording } from '../../../playback/rerun-playback';
 import { holdClock } from '../../../playback/store';
+import { withKey } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { type OpenRunOptions, openRun } from '../../../state/open-run';
 import { labOf, useRuns } from '../../../state/runs';
@@ -32,7 +33,7 @@ export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Pro
     if (lab.trace.eventAt(inTrace - 1)?.at === viewPosition.at) goTo({ at: viewPosition.at, index: inTrace });
   }
   select({ selectedKey: key, selectedNode: node, selectedRequest: request });
-  if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
+  if (key !== undefined) changeForm(client, (form) => withKey(form, key));
   const sideTab = parseSideTab(tab);
   // Earlier releases could name a view in `tab`, which they showed beside the ring.
   const formerView = tab === 'load' ? 'traffic' : parseStage(tab);

@@ -20,6 +20,7 @@ import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
+import type { ClientForm } from '../../../state/client-form';
 import { formOf, KEY_INPUT_ID } from '../../../state/clients';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
@@ -119,6 +120,8 @@ function isFormFocused(): boolean {
   return isField && field.form?.elements.namedItem(KEY_INPUT_ID) instanceof HTMLInputElement;
 }
 
+const hasUnsentText = ({ key, drafts }: ClientForm): boolean => drafts.get(key)?.typed === true;
+
 const choicesIn = (ui: UiState): Choices => ({
   ...useViewChoices.getState(),
   key: ui.selectedKey,
@@ -127,7 +130,7 @@ const choicesIn = (ui: UiState): Choices => ({
   request: ui.selectedRequest,
   formKey: shownFormKey(ui, useScreen.getState()),
   isFormFocused: isFormFocused(),
-  hasUnsentText: formOf(ui, ui.client).typed,
+  hasUnsentText: hasUnsentText(formOf(ui, ui.client)),
   keptFigure: ui.keptFigure,
   isFigureHeld: ui.heldFigures > 0,
   isSharing: ui.dialog === 'share',

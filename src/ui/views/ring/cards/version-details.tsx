@@ -8,7 +8,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { parseValueInput, vectorClockText } from '../../../format/values';
 import { useShows } from '../../../session/use-screen';
-import { withValue } from '../../../state/client-form';
+import { inputOf, withDraft, withKey } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 
@@ -31,7 +31,9 @@ export function VersionDetails({ keyName, id, isPlain, onCopied }: VersionDetail
   const copy = ({ preview, type }: ValueSummary) => {
     const read = parseValueInput(preview, type);
     const { client } = useUiStore.getState();
-    if (read.ok) changeForm(client, (form) => ({ ...withValue({ ...form, key: keyName }, read.value), typed: true }));
+    if (!read.ok) return;
+
+    changeForm(client, (form) => withDraft(withKey(form, keyName), keyName, { ...inputOf(read.value), typed: true }));
     announce(`The form has the value of ${version.label}.`, 'notice');
     onCopied();
   };

@@ -63,15 +63,11 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   return (
     <>
       {mayCut && network?.heal && <HealOnLine box={network.heal} {...heal} />}
+      {offersCutting && <CuttingTip />}
       <div
         data-controls=""
         className={`pointer-events-auto flex! ${isCompact ? `absolute top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : row}`}
       >
-        {offersCutting && (
-          <p className="pointer-events-none flex items-center gap-1.5 font-medium text-accent pointer-coarse:hidden">
-            <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
-          </p>
-        )}
         <RedoButton {...look} />
         {mayCut && hasCuts && !network?.heal && (
           <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
@@ -111,6 +107,17 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
         {hasTrafficButton && <TrafficButton {...look} />}
       </div>
     </>
+  );
+}
+
+/** It takes only the room that the keys leave, and is left out if that is too little. */
+function CuttingTip() {
+  return (
+    <div data-controls="" className="@container -ml-3 min-w-0 flex-1 pointer-coarse:hidden">
+      <p className="flex h-8 items-center justify-end gap-1.5 font-medium whitespace-nowrap text-accent @max-[16em]:hidden">
+        <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
+      </p>
+    </div>
   );
 }
 
