@@ -199,10 +199,9 @@ describe('Story', () => {
     await screenshot(`caption-${width}`);
   });
 
-  /** The labels that the nodes' cards give a version, without the names of fields, which a card adds if it has room. */
   function labelsOnCards(name: string): readonly string[] {
     const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
-    return [...new Set(chips.map(({ title }) => title.replace(/\w+:\s/g, '')))];
+    return [...new Set(chips.map(({ title }) => title))];
   }
 
   const fieldsInFigure = (name: string) =>
