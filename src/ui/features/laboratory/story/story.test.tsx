@@ -199,6 +199,15 @@ describe('Story', () => {
     await screenshot(`caption-${width}`);
   });
 
+  it.each([1366, 390])('has room for the caption of a forwarded put at a width of %i', async (width) => {
+    const lab = await createLab();
+    await lab.client('phone').put('user:42', 'Ada', { via: 'n1' });
+    await mountLaboratory({ lab, window: [width, 700], ui: { viewPosition: { at: labTime(0) } } });
+
+    await playUntil(/^n1 is no replica of user:42, so it forwards phone’s put to n3, which stores it and sends it to /);
+    expect(all('[data-caption]').map(textProblems)).toEqual([[]]);
+  });
+
   function labelsOnCards(name: string): readonly string[] {
     const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
     return [...new Set(chips.map(({ title }) => title))];
