@@ -11,7 +11,7 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { replay } from '../src/lab/node-lab';
 import { parseRun } from '../src/lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../src/lab/runs/run-link';
-import { inPage, liveNodes, ringNode } from './support/lab-page';
+import { inPage, liveNodes, ringNode, showTab } from './support/lab-page';
 import { pressShortcut, runsButton } from './support/runs';
 import { logInAgain, storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
@@ -328,6 +328,7 @@ for (const release of readdirSync(fixturePath('released')))
           release === 'b12e556' ? ORIGIN : 'http://127.0.0.1:4173',
         );
         await expect(liveNodes(page).first()).toBeVisible();
+        await showTab(page, 'Overview');
         // That student's cluster has no data.
         if (release === '00dde93') await inPage(page, (lab) => lab.put('key:1', 1));
         await expectUndo(page);

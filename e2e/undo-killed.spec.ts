@@ -1,5 +1,5 @@
 // A browser that is killed during an Undo reopens as before it or as after it, and never mixed.
-import { type BrowserContext, chromium, type Page } from '@playwright/test';
+import { type BrowserContext, chromium, type Page, type Route } from '@playwright/test';
 import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
 import { nodeId } from '../src/base/ids';
 import { randomStream } from '../src/base/random';
@@ -81,11 +81,13 @@ class KilledLectures {
       baseURL,
       serviceWorkers: 'block',
     });
-    await this.context.route(/conductor\.worker.*\.js/, async (route) => {
+    const prelude = `(${stopBeforeStep})(${step || -1}, ${JSON.stringify(STOPPED)});`;
+    const addPrelude = async (route: Route) => {
       const response = await route.fetch();
-      const prelude = `(${stopBeforeStep})(${step || -1}, ${JSON.stringify(STOPPED)});`;
       await route.fulfill({ response, body: `${prelude}\n${await response.text()}` });
-    });
+    };
+    // The browser may be killed while it loads the worker.
+    await this.context.route(/conductor\.worker.*\.js/, (route) => addPrelude(route).catch(() => undefined));
 
     const page = await this.context.newPage();
     if (this.rounds === 0) {
