@@ -349,6 +349,14 @@ it('the demo’s hint holder has one outline, which covers its border', async ()
   ]);
 });
 
+it('the demo’s cards name the versions as its figure does', async () => {
+  await mountLesson('demo', 5);
+  await button(/^Skip$/).click();
+
+  await expect.poll(() => textOf('[data-figure=versions]')).toMatch(/D2.*D3/);
+  await expect.poll(() => textOf('[data-nodes]')).toMatch(/D2.*D3|D3.*D2/);
+});
+
 describe('among 16 nodes', () => {
   const TILES = { config: { nodes: 16 }, sides: [range(1, 8).map((i) => `n${i}`)], vias: ['n3'] };
 

@@ -41,6 +41,9 @@ it('a card says which value its replica holds and whether it is current, stale o
   await laptop.put(KEY, 'cup', { via: 'n4' });
   await lab.runFor(500);
   expect(shown(lab)).toEqual(['n1 ink (sibling)', 'n3 pen (stale)', 'n4 cup (sibling)']);
+  // Siblings that may have to share a line leave out the key.
+  expect(shown(lab, { namesKey: true })[0]).toBe('n1 cart:alice = ink (sibling)');
+  expect(shown(lab, { namesKey: true, lines: 1 })[0]).toBe('n1 ink (sibling)');
   await lab.close();
 });
 

@@ -76,9 +76,10 @@ export function cardValues(
   const { lines, perLine, characters, naming, namesKey, prefersValues } = options;
   const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
   const fitsWithKey = (chip: Chip) => withKey(chip).length <= MAX_PAIR_CHARACTERS;
-  // An old value does not name its key beside a current one that is too long to do so.
+  // An old value does not name its key beside a current one that is too long to do so, nor do siblings that share a line.
   const showsKey =
     namesKey &&
+    state.siblings.length <= lines &&
     state.siblings.every((sibling) => sibling.value === undefined || fitsWithKey(versionChip(view, key, sibling)));
 
   const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {

@@ -148,7 +148,7 @@ function Slot({ slot, dock: { client, others } }: { readonly slot: DockSlot; rea
       );
     case 'quorum':
       return (
-        <span aria-hidden translate="no" data-part="quorum-slots" className="truncate text-ink-2">
+        <span aria-hidden translate="no" data-part="quorum-slots" className="max-w-full shrink-0 truncate text-ink-2">
           {slot.label}
           {[...slot.answers.entries()].map(([place, { text, node }]) => (
             <span key={place} data-slot={node ?? ''} className={node ? 'font-semibold text-ok' : outcome}>
