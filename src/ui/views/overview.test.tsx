@@ -10,8 +10,8 @@ import { mountLaboratory, mountLesson } from '../testing/mount-page';
 
 const SEAT = 'seat:14C';
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
-/** A value or a client can be clicked, but would be drawn anyway. */
-const PICTURE_OBJECTS = '[data-card] [aria-haspopup=dialog], [data-client] [aria-pressed]';
+/** A node's name, a value, a client or a key can be clicked, but would be drawn anyway. */
+const PICTURE_OBJECTS = '[data-card] [aria-haspopup], [data-client] [aria-pressed], [data-network-key]';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
@@ -63,7 +63,7 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
     .filter((each) => each.checkVisibility({ opacityProperty: true }) && each.closest('.sr-only') === null)
     .filter((each) => !each.matches(PICTURE_OBJECTS))
     .map((each) => each.ariaLabel ?? each.textContent);
-  expect(controls).toEqual(expect.arrayContaining(['Put', 'Crash n1', 'More actions for n1']));
+  expect(controls).toEqual(expect.arrayContaining(['Put', 'Crash n1', 'heal 6 links']));
   expect(controls.length, controls.join('|')).toBeLessThanOrEqual(55);
 });
 
