@@ -105,7 +105,7 @@ test('with ordered timing, a crash that followed a put follows it in a slower de
   const [recorded, ordered] = [undefined, 'ordered' as const].map((timing) =>
     serialiseComparison({ scenario, designs, timing }),
   ) as [string, string];
-  expect([JSON.parse(recorded).version, await succeeded(recorded)]).toEqual([1, 0]);
+  expect([JSON.parse(recorded).version, await succeeded(recorded)]).toEqual([2, 0]);
   expect([JSON.parse(ordered).version, await succeeded(ordered)]).toEqual([2, 1]);
 });
 

@@ -13,6 +13,7 @@ import { QUORUM_NAMES } from '../../protocol/quorum-levels';
 import { settingsFrom } from '../../protocol/settings';
 
 const FORMAT = 'ringside-comparison';
+const VERSION = 2;
 export const LINK_PARAMETER = 'compare';
 export const MAX_DESIGNS = 4;
 export const MAX_SEEDS = 100;
@@ -41,7 +42,7 @@ export type Design = Readonly<z.output<typeof designSchema>>;
 
 const fileSchema = exactObject('field', {
   format: z.literal(FORMAT),
-  version: z.literal([1, 2], 'is an unsupported version: this Ringside reads 1 and 2'),
+  version: z.literal([1, VERSION], `is an unsupported version: this Ringside reads 1 and ${VERSION}`),
   title: z.string().min(1).max(200).optional(),
   /** Describes the scenario. */
   about: z.string().max(400).optional(),
@@ -91,10 +92,13 @@ export function validateScenario(given: unknown, where: PathLocator = pathText):
 
 export const scenarioToJson = (scenario: Scenario): unknown => ('steps' in scenario ? scenario : runToJson(scenario));
 
-/** Writes the lowest version that can represent the comparison, so that older releases can open it where possible. */
 export function serialiseComparison({ scenario, ...rest }: Comparison): string {
-  const version = rest.timing === undefined ? 1 : 2;
-  return JSON.stringify({ format: FORMAT, version, ...omitUndefined(rest), scenario: scenarioToJson(scenario) });
+  return JSON.stringify({
+    format: FORMAT,
+    version: VERSION,
+    ...omitUndefined(rest),
+    scenario: scenarioToJson(scenario),
+  });
 }
 
 export const seedsOf = ({ scenario, seeds = 1 }: Comparison): readonly number[] =>

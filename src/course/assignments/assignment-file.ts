@@ -2,7 +2,7 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { parseFile } from '../../base/text/parse-file';
 import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-link';
-import { type Assignment, assignmentSchema, currentItemKey, type Item } from './assignment';
+import { ASSIGNMENT_VERSION, type Assignment, assignmentSchema, currentItemKey, type Item } from './assignment';
 import { itemTitle, kindOf } from './item-kinds';
 
 /** Throws LabError `bad-assignment` if the file is invalid. */
@@ -26,20 +26,14 @@ function checkContents(item: Item): void {
   }
 }
 
-/** Sets the lowest version that can express the items, so that earlier releases read what they can. */
-const withLowestVersion = (assignment: Assignment): Assignment => ({
-  ...assignment,
-  version: Math.max(1, ...assignment.items.map((item) => kindOf(item).version(item))) as Assignment['version'],
-});
-
 export const assignmentText = (assignment: Assignment): string =>
-  `${JSON.stringify(withLowestVersion(assignment), undefined, 2)}\n`;
+  `${JSON.stringify({ ...assignment, version: ASSIGNMENT_VERSION }, undefined, 2)}\n`;
 
 /** Returns the students' URL fragment, which omits recorded solutions. Throws LabError `long-link`. */
 export function assignmentLink(assignment: Assignment): string {
   const items = assignment.items.map((item) => ({ ...item, solution: undefined }));
   try {
-    return encodeLinkParameter('assignment', JSON.stringify({ ...withLowestVersion(assignment), items }));
+    return encodeLinkParameter('assignment', JSON.stringify({ ...assignment, version: ASSIGNMENT_VERSION, items }));
   } catch (cause) {
     throw new LabError(
       'long-link',

@@ -14,14 +14,16 @@ import { problemOptionsSchema } from '../problems/problem-options';
 import { normalizeStudentId } from './student-id';
 
 const FORMAT = 'ringside-assignment';
+/** The releases up to 2d20365e erase a stored draft that has a higher version, so a draft must not get one. */
+export const ASSIGNMENT_VERSION = 5;
 const MAX_ITEMS = 100;
 export const MAX_TRIES = 20;
 
 const slug = z.string().regex(/^[a-z0-9-]{1,60}$/, 'must be 1 to 60 lowercase letters, digits or hyphens');
 const common = { name: slug, points: z.number().min(0).max(1000) };
 
-/** The fields that version 3 adds to a problem. */
-export const problemSettings = {
+/** The teacher's choices for a problem. */
+const problemSettings = {
   ...problemOptionsSchema.shape,
   /** Default: one with the teacher's numbers, and otherwise no limit. */
   tries: z.int().min(1).max(MAX_TRIES).optional(),
@@ -29,7 +31,7 @@ export const problemSettings = {
   answers: z.enum(['shown', 'withheld']).optional(),
 };
 
-/** Whether the lesson earns its points only if the student solves its tasks. Needs version 4. */
+/** Whether the lesson earns its points only if the student solves its tasks. */
 const requireTasks = z.boolean().optional();
 
 export const itemSchema = z.discriminatedUnion('kind', [
@@ -69,7 +71,7 @@ export const itemSchema = z.discriminatedUnion('kind', [
     kind: z.literal('design'),
     ...common,
     task: designTaskSchema,
-    /** Whether students explain their design in writing. Needs version 5. */
+    /** Whether students explain their design in writing. */
     asksReason: z.boolean().optional(),
     /** A design that passes. Only the teacher's file has it. */
     solution: choicesSchema.optional(),
@@ -78,7 +80,10 @@ export const itemSchema = z.discriminatedUnion('kind', [
 
 export const assignmentSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal([1, 2, 3, 4, 5], 'is not supported: this Ringside reads versions 1 to 5'),
+  version: z.literal(
+    [1, 2, 3, 4, ASSIGNMENT_VERSION],
+    `is not supported: this Ringside reads versions 1 to ${ASSIGNMENT_VERSION}`,
+  ),
   id: slug,
   title: z.string().trim().min(1, 'must not be empty').max(120),
   hints: z.enum(['all', 'all-but-last', 'none']).default('all'),
@@ -114,7 +119,7 @@ export const CATALOGUE: Readonly<Record<'exercise' | 'code' | 'lesson', Entries>
 
 export const emptyAssignment = (id: string): Assignment => ({
   format: FORMAT,
-  version: 1,
+  version: ASSIGNMENT_VERSION,
   id,
   title: '',
   hints: 'all',

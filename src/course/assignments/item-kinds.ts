@@ -1,4 +1,4 @@
-// Each kind of item that an assignment can have: its title, its format version, its checks and how it is marked.
+// Each kind of item that an assignment can have: its title, its checks and how it is marked.
 
 import { limitText } from '../../analysis/comparison/limits';
 import { LabError } from '../../base/lab-error';
@@ -11,13 +11,11 @@ import { getProblemKind } from '../problems/kinds/index';
 import { problemNote, problemOfSeed } from './assigned-problem';
 import {
   type Assigned,
-  type Assignment,
   CATALOGUE,
   currentItemName,
   type DesignItem,
   type Item,
   type LessonItem,
-  problemSettings,
   roundPoints,
   type TaskItem,
 } from './assignment';
@@ -53,8 +51,6 @@ interface Replays {
 }
 
 interface ItemKind<Kind extends Item> {
-  /** The lowest format version that can express the item. */
-  version(item: Kind): Assignment['version'];
   /** Throws LabError `bad-assignment` for an unknown name. */
   title(item: Kind): string;
   /** Tells the teacher how the item is posed and graded. */
@@ -84,38 +80,31 @@ const ANY_LESSON: Pick<ItemKind<LessonItem>, 'note' | 'mark'> = {
 const ITEM_KINDS: { readonly [Name in Item['kind']]: ItemKind<Extract<Item, { kind: Name }>> } = {
   lesson: {
     ...ANY_LESSON,
-    version: ({ requireTasks }) => (requireTasks === undefined ? 1 : 4),
     title: (item) => `Lesson: ${catalogueTitle(item)}`,
   },
   'own-lesson': {
     ...ANY_LESSON,
-    version: ({ requireTasks }) => (requireTasks === undefined ? 2 : 4),
     title: ({ lesson }) => `Lesson: ${lesson.title}`,
     check: ({ lesson }) => validateLesson(lesson),
   },
   code: {
-    version: () => 1,
     title: (item) => `Coding: ${catalogueTitle(item)}`,
     note: () => variationNote(false),
     mark: markByReplay,
   },
   exercise: {
-    version: () => 1,
     title: catalogueTitle,
     note: ({ name }) => variationNote(getExercise(name).variation),
     verify: (item, replays) => (item.settings ?? item.allow) && replays.commands(item),
     mark: markByReplay,
   },
   custom: {
-    version: () => 1,
     title: ({ definition }) => definition.title,
     note: ({ definition }) => variationNote(definition.variantKey),
     verify: (item, replays) => replays.commands(item),
     mark: markByReplay,
   },
   problem: {
-    version: (item) =>
-      Object.entries(item).some(([name, value]) => name in problemSettings && value !== undefined) ? 3 : 2,
     title({ name, problem }) {
       const number = /-(\d+)$/.exec(name)?.[1];
       return `Problem: ${getProblemKind(problem).title}${number === undefined ? '' : ` (${number})`}`;
@@ -130,13 +119,6 @@ const ITEM_KINDS: { readonly [Name in Item['kind']]: ItemKind<Extract<Item, { ki
     },
   },
   design: {
-    version({ task, asksReason }) {
-      const hasLevels = task.settings.some(({ options }) => options.some(({ quorum }) => quorum !== undefined));
-      const hasNewLimits = task.limits.some(
-        ({ figure, regions }) => regions !== undefined || figure === 'unservedReads',
-      );
-      return hasLevels || hasNewLimits || asksReason !== undefined ? 5 : 4;
-    },
     title: ({ task }) => `Design: ${task.title}`,
     note({ task, solution }) {
       const limits = task.limits.map(limitText).join(' · ');

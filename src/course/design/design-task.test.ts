@@ -134,9 +134,19 @@ it('every design is tried, or a sample without repeats', () => {
   expect([distinct(few), distinct(many), countDesigns(many)]).toEqual([6, MAX_TRIED_DESIGNS, 100]);
 });
 
-it('an assignment with a design task has version 4, and its link has no solution', () => {
+it('an earlier assignment is written in the newest version, but its scenario keeps the JSON that keys students’ work', () => {
+  const scenario = { version: 7, format: 'ringside-run', seed: 1, commands: [] };
+  const earlier = { ...assignmentOf(itemOf({ ...taskOf(), scenario })), version: 4 as const };
+
+  for (const written of [parseAssignment(assignmentText(earlier)), parseAssignmentLink(assignmentLink(earlier))]) {
+    expect(written.version).toBe(5);
+    expect(JSON.stringify(written.items)).toContain(JSON.stringify(scenario));
+  }
+});
+
+it('an assignment’s file has the solution of a design task, and its link has none', () => {
   const assignment = parseAssignment(assignmentText(assignmentOf({ ...itemOf(taskOf()), solution: { w: '1' } })));
-  expect(assignment).toMatchObject({ version: 4, items: [{ solution: { w: '1' } }] });
+  expect(assignment).toMatchObject({ items: [{ solution: { w: '1' } }] });
   expect(parseAssignmentLink(assignmentLink(assignment)).items).toEqual([itemOf(taskOf())]);
 });
 

@@ -6,8 +6,7 @@ import { runDesign } from '../../analysis/comparison/run-design';
 import { fixturePath } from '../../base/testing/fixtures';
 import { clientFigures, type Figures } from '../../trace/traffic/figures';
 import { NO_TOTALS } from '../../trace/traffic/outcomes';
-import { assignmentText, parseAssignment } from '../assignments/assignment-file';
-import { assignmentOf } from '../assignments/testing/simulated-students';
+import { parseAssignment } from '../assignments/assignment-file';
 import { type DesignTask, designOf, designsToTry, impossibleOptions, validateDesignTask } from './design-task';
 import type { SeedRun } from './design-verdict';
 import { surveyDesigns, taskWarnings } from './survey';
@@ -139,10 +138,4 @@ it('the text for students names faults plainly, and lists the timeout but no quo
   expect(brief).toContain('At 2.6 s, asia is cut off.\nAt 24.1 s, the network heals.');
   expect(brief).not.toContain('local_quorum');
   expect(fixedSettingsText(REGIONS, validateDesignTask(REGIONS))).toMatch(/^(?!.*R = ).*replica timeout 300 ms/);
-});
-
-it('levels, regional limits and reasons need version 5', () => {
-  const versionOf = (task: DesignTask, asksReason?: boolean) =>
-    parseAssignment(assignmentText(assignmentOf({ kind: 'design', name: 'a', points: 1, task, asksReason }))).version;
-  expect([versionOf(CART), versionOf(CART, true), versionOf(REGIONS)]).toEqual([4, 5, 5]);
 });

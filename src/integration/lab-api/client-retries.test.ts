@@ -66,7 +66,7 @@ it('retries add to the load of an overloaded cluster', async () => {
   expect(retrying.attempts).toBeGreaterThan(2 * once.attempts);
 });
 
-it('a load with retries is saved in run version 11, and replays whatever its windows', { tags: 'long' }, async () => {
+it('a load with retries is saved, and replays whatever its windows', { tags: 'long' }, async () => {
   const lab = await create({ nodes: 4 }, { seed: 9 });
   await lab.startLoad({ clients: 3, keys: 3, durationMs: 400, timeoutMs: 22, retries: 2 });
   await lab.startLoad({ ...READS, durationMs: 400 });
@@ -78,7 +78,6 @@ it('a load with retries is saved in run version 11, and replays whatever its win
   await lab.runFor(1500);
 
   const text = serialiseRun(await captureRun(lab));
-  expect(text).toContain('"version": 11');
   expect((await replay(parseRun(text))).events()).toEqual(lab.events());
 });
 

@@ -52,7 +52,6 @@ describe('generated load', () => {
     await underFault(lab, { ...LOAD, perSecond: 300, clients: undefined, via: ['n2', 'n4'] } as LoadOptions);
     const run = await captureRun(lab);
     const text = serialiseRun(run);
-    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 4');
     expect(lab.commandLog().map(({ command }) => command.kind)).toEqual(['Load', 'Kill', 'Start']);
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(await lab.traceHash());

@@ -79,7 +79,6 @@ describe('a load with failover', () => {
     await lab.whenIdle();
 
     const text = serialiseRun(await captureRun(lab));
-    expect(text).toContain('"version": 10');
     expect(await (await replay(parseRun(text))).traceHash()).toBe(await lab.traceHash());
   });
 

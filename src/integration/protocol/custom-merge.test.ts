@@ -65,7 +65,7 @@ it('mergeCall and mergeImports are saved with the run, and are rejected by name 
 
   const text = serialiseRun(await captureRun(lab));
   const again = await replay(parseRun(text));
-  expect([JSON.parse(text).version, await again.traceHash()]).toEqual([11, await lab.traceHash()]);
+  expect(await again.traceHash()).toBe(await lab.traceHash());
   await Promise.all([lab.close(), again.close()]);
 
   await expect(create({ ...config, mergeCall: 'join(' })).rejects.toThrow('mergeCall: Invalid call: syntax error');

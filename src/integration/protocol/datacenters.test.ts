@@ -171,7 +171,6 @@ it('a run with per-request quorums and datacenter faults replays from a file and
   const outcomes = await runScript(lab, validateScript({ steps }));
   expect(outcomes.flatMap(({ result }) => result?.outcome ?? [])).toEqual(['ok', 'ok', 'failed']);
   const run = await captureRun(lab);
-  expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 6');
   for (const copy of [parseRun(serialiseRun(run)), decodeRunLink(encodeRunLink(run)) as Run])
     expect(await (await replay(copy)).traceHash()).toBe(run.trace);
   await expect(replay({ ...run, settings: settingsFrom({ ...SMALL, consistency: 'cp' }) })).rejects.toMatchObject({

@@ -122,7 +122,6 @@ describe('dcLinks (rule 43)', () => {
     const run = await captureRun(lab);
     const text = serialiseRun(run);
     const again = await replay(parseRun(text));
-    expect(JSON.parse(text).version).toBe(11);
     expect(await again.traceHash()).toEqual(run.trace);
     await Promise.all([lab.close(), again.close()]);
   });

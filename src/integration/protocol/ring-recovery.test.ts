@@ -110,7 +110,6 @@ describe('after a reload (rule 33)', () => {
     expect(eventsOf(lab, 'RingChangeBegun')).toEqual([]); // three of five, but n1 has no vote
     expect(eventsOf(lab, 'ClaimantAppointed')).toEqual([]);
     const saved = serialiseRun(await captureRun(lab));
-    expect(JSON.parse(saved).version).toBe(8);
     expect(parseRun(saved).sessions?.[1]?.standing?.recovery).toMatchObject({ extras: { abandoned: ['n1'] } });
     await lab.heal();
     await expectMembers(lab, ['n2', 'n3', 'n4', 'n5', 'n6']);

@@ -193,7 +193,6 @@ describe('the serviceRate setting', () => {
     const replayed = await replay(parseRun(serialiseRun(await captureRun(limited))));
 
     expect(serialiseRun(await captureRun(unlimited))).not.toContain('serviceRate');
-    expect(JSON.parse(serialiseRun(await captureRun(limited))).version).toBe(10);
     expect(await limited.traceHash()).not.toBe(await unlimited.traceHash());
     expect(await replayed.traceHash()).toBe(await limited.traceHash());
     for (const lab of [unlimited, limited, replayed]) await lab.close();

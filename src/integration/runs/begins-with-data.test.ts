@@ -23,7 +23,6 @@ const linesOf = (lab: Lab): readonly string[] => lab.events().map((event) => JSO
 
 async function expectSameFromFile(run: Run): Promise<void> {
   const text = serialiseRun(run);
-  expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 5');
   const again = await replay(parseRun(text));
   expect(await again.traceHash()).toBe(run.trace);
   await again.close();

@@ -36,9 +36,8 @@ describe('a run', () => {
     const run = await captureRun(lab, 'all of it');
     const again = parseRun(serialiseRun(run));
     expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 8 });
-    expect(serialiseRun(run)).toContain('"version": 7');
+    expect(serialiseRun(run)).toContain('"version": 15');
     expect(again.settings).toEqual(run.settings);
-    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 3');
     expect(replayed(again)).toBe(run.trace);
     await lab.close();
   });
@@ -84,7 +83,6 @@ describe('a run', () => {
     await lecture(lab);
     const run = await captureRun(lab);
     const text = serialiseRun(run);
-    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 2');
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(run.trace);
     expect((await captureRun(again)).sessions).toEqual(parseRun(text).sessions);

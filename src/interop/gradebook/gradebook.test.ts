@@ -166,9 +166,8 @@ describe('problems', () => {
     expect(gradesCsv(gradebook)).toContain(`"'=Ann`);
   });
 
-  it('need version 2 of the assignment format, a known generator and valid numbers', () => {
+  it('need a known generator and valid numbers', () => {
     const reread = (item: Item) => parseAssignment(assignmentText(assignmentOf(item)));
-    expect([reread(own).version, reread(LESSON).version, reread({ ...own, tries: 2 }).version]).toEqual([2, 1, 3]);
     expect(() => reread({ ...generated, parts: ['most'] })).toThrow("no part 'most'");
     expect(() => reread({ ...generated, version: 9 })).toThrow('needs version 9 of its generator');
     expect(() => reread({ ...own, numbers: { n: '2', quorum: 'W = 3' } })).toThrow('W must not exceed N');

@@ -10,7 +10,6 @@ import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, validate } from '../../base/text/parse-file';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
-import { hasLabClients } from '../../cluster/wire/load';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { Lab, ObservableLab } from '../api/lab-api';
 import { commandToJson, loggedCommandSchema, requestName } from './command-schema';
@@ -18,27 +17,9 @@ import { RUN_FORMAT_DEFAULTS } from './format-defaults';
 import { sessionsSchema, sessionToJson } from './session-schema';
 
 export const RUN_FORMAT = 'ringside-run';
-/** The format version that introduced each feature. */
-const VERSIONS = {
-  first: 1,
-  sessions: 2,
-  getAll: 3,
-  load: 4,
-  diskSnapshots: 5,
-  quorumsAndDatacenters: 6,
-  protocolRevisionAndStage: 7,
-  ringRecovery: 8,
-  chosenTokens: 9,
-  traffic: 10,
-  mergeModules: 11,
-  dcLinks: 11,
-  clientRetries: 11,
-  fromStart: 12,
-  views: 13,
-  viewSubjects: 14,
-  figures: 15,
-} as const;
-export const NEWEST_VERSION = VERSIONS.figures;
+/** docs/formats.md lists what each version added. One schema reads them all. */
+export const NEWEST_VERSION = 15;
+const VERSIONS = Array.from({ length: NEWEST_VERSION }, (_, i) => i + 1);
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -146,10 +127,7 @@ const shownSchema = exactObject('field', {
 
 const runSchema = exactObject('field', {
   format: z.literal(RUN_FORMAT),
-  version: z.literal(
-    Object.values(VERSIONS),
-    `is an unsupported version: this Ringside reads ${VERSIONS.first} to ${NEWEST_VERSION}`,
-  ),
+  version: z.literal(VERSIONS, `is an unsupported version: this Ringside reads 1 to ${NEWEST_VERSION}`),
   name: z.string().max(200).optional(),
   settings: z.unknown().optional(),
   seed: z.int('must be a whole number of at most 15 digits').default(1),
@@ -283,7 +261,7 @@ export function runToJson(run: Run): Record<string, unknown> {
   const { name, settings, seed, commands, until, trace, protocol, shown, sessions } = run;
   return omitUndefined({
     format: RUN_FORMAT,
-    version: formatVersionOf(run),
+    version: NEWEST_VERSION,
     name,
     settings: nonDefaultSettings(settings),
     seed,
@@ -295,57 +273,6 @@ export function runToJson(run: Run): Record<string, unknown> {
     commands: commands.map(commandToJson),
   });
 }
-
-/** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
-function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
-  const logs = [commands, ...sessions.map((session) => session.commands)];
-  if ([shown, ...(shown?.views ?? [])].some((view) => view?.figure !== undefined)) return VERSIONS.figures;
-  if (shown?.views?.some(({ peer, range, pair }) => (peer ?? range ?? pair) !== undefined))
-    return VERSIONS.viewSubjects;
-  if (shown?.views !== undefined) return VERSIONS.views;
-  if (shown?.fromStart) return VERSIONS.fromStart;
-  if (needsDcLinks(settings)) return VERSIONS.dcLinks;
-  if (needsMergeModules(settings)) return VERSIONS.mergeModules;
-  if (logs.some((log) => log.some(hasLoadWithLabClients))) return VERSIONS.clientRetries;
-  if (settings.serviceRate !== null || logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
-  if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
-  if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
-  if (protocol !== undefined || shown?.stage !== undefined) return VERSIONS.protocolRevisionAndStage;
-  if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum)))
-    return VERSIONS.quorumsAndDatacenters;
-  if (hasInitialDiskData({ sessions })) return VERSIONS.diskSnapshots;
-  if (logs.some((log) => log.some(({ command }) => command.kind === 'Load'))) return VERSIONS.load;
-  if (logs.some((log) => log.some(isGetAll))) return VERSIONS.getAll;
-  return sessions.length === 0 ? VERSIONS.first : VERSIONS.sessions;
-}
-
-/** Before version 11, a merge function could have only this many characters. */
-const SHORT_MERGE_FUNCTION_LENGTH = 20_000;
-
-const needsMergeModules = ({ mergeFunction = '', mergeCall, mergeImports }: Settings): boolean =>
-  (mergeCall ?? mergeImports) !== undefined || mergeFunction.length > SHORT_MERGE_FUNCTION_LENGTH;
-
-/** Before version 11, a cluster with datacenters could have only this many nodes. */
-const SMALL_DATACENTER_CLUSTER_SIZE = 128;
-
-const needsDcLinks = ({ dcLinks, replicasPerDc, nodes }: Settings): boolean =>
-  dcLinks !== undefined || (replicasPerDc !== undefined && nodes.length > SMALL_DATACENTER_CLUSTER_SIZE);
-
-const hasRecoveryState = ({ standing }: ReplaySession): boolean =>
-  (standing?.recovery ?? standing?.highestTerm ?? standing?.ring?.extras) !== undefined;
-
-const hasQuorum = ({ command }: LoggedCommand): boolean =>
-  (command.kind === 'Request' && command.request.quorum !== undefined) ||
-  (command.kind === 'Load' && command.plan.quorum !== undefined);
-
-const isTraffic = ({ command }: LoggedCommand): boolean =>
-  command.kind === 'Load' && (command.plan.failover ?? command.plan.untilStopped) === true;
-
-const hasLoadWithLabClients = ({ command }: LoggedCommand): boolean =>
-  command.kind === 'Load' && hasLabClients(command.plan);
-
-const isGetAll = ({ command }: LoggedCommand): boolean =>
-  command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;
 
 /** Serialises a run as JSON with one command per line. */
 export function serialiseRun(run: Run): string {

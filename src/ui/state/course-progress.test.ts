@@ -106,7 +106,7 @@ describe('course progress', () => {
     expect(refusalOf('[1]')).toContain('Choose a file saved with “Export progress”');
     expect(refusalOf(file.slice(0, 40))).toMatch(/invalid at line \d/);
     expect(refusalOf(file.replace('"exercises": {}', '"exercises": {"a": -1}'))).toMatch(/line 7.*at least 0/);
-    expect(refusalOf(file.replace('"version": 2', '"version": 4'))).toContain('reads versions 1 to 3');
+    expect(refusalOf(file.replace('"version": 3', '"version": 4'))).toContain('reads versions 1 to 3');
     expect(useProgress.getState()).toBe(before);
   });
 });

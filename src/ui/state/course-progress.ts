@@ -113,8 +113,7 @@ export function signedProgress(progress: Progress, studentId: string): Progress 
 export function serializeProgress(progress: Progress): string {
   const student = latestEnrolment()?.student;
   const content = student === undefined ? progress : signedProgress(progress, student.id);
-  const version = content.earnedBy === undefined ? 2 : VERSION;
-  return `${JSON.stringify({ format: FORMAT, version, ...content }, undefined, 2)}\n`;
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, ...content }, undefined, 2)}\n`;
 }
 
 /** Merges an exported file into the current progress. Throws LabError `bad-progress` if the file is invalid. */

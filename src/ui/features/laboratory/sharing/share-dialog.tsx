@@ -96,7 +96,7 @@ function defaultChoiceAt(run: Run, views: readonly ViewChange[]): string {
   return recorded?.stage === stage && (stage !== 'ring' || recorded.figure === figure) ? AS_SHOWN : stage;
 }
 
-/** A run that was shown in one view needs no list of views, so that earlier releases can open it. */
+/** A list of views fixes the recipient's captions, so a run that was shown in one view gets none. */
 function withViews(run: Run, choice: string, views: readonly ViewChange[]): Run {
   if (choice !== AS_SHOWN) return { ...run, shown: { ...run.shown, stage: choice } };
   return views.length > 1 ? { ...run, shown: { ...run.shown, views } } : run;

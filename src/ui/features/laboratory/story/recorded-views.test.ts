@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { labTime, nodeId } from '../../../../base/ids';
 import { create } from '../../../../lab/node-lab';
-import { captureRun, parseRun, runToJson, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
+import { captureRun, parseRun, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
 import { writeUntil } from '../../../actions/sample-data';
 import { eventsBefore } from '../../../state/view-at';
 import { subjectOfCaption } from '../../../views/view-table';
@@ -61,18 +61,16 @@ it('keeps a flush, and one round of gossip, through a long pause', { tags: 'long
   await lab.close();
 });
 
-it('needs run version 13 for recorded views, which must be in order, and 14 for a chosen range or peer', async () => {
+it('saves recorded views, which must be in order, with a chosen range or peer', async () => {
   const { lab, views, open } = await openLecture();
   await lab.runFor(10);
   open('gossip');
   const run = await captureRun(lab, 'Lecture', { fromStart: true });
   const withViews = (list: readonly ViewChange[]) => ({ ...run, shown: { views: list } });
 
-  expect([run, withViews(views)].map((each) => runToJson(each).version)).toEqual([12, 13]);
   expect(parseRun(serialiseRun(withViews(views)))).toMatchObject({ trace: run.trace, shown: { views } });
   for (const choice of [{ peer: nodeId('n2') }, { range: 'n1,n2,n3', pair: [nodeId('n1'), nodeId('n3')] as const }]) {
     const chosen = withViews(views.map((view) => ({ ...view, ...choice })));
-    expect(runToJson(chosen).version).toBe(14);
     expect(parseRun(serialiseRun(chosen)).shown).toEqual(chosen.shown);
   }
   expect(() => parseRun(serialiseRun(withViews(views.toReversed())))).toThrow('must be in order of time');
