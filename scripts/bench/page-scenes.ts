@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright';
-import type { Stage } from '../../src/base/view-names';
+import { STAGE_NAMES, type Stage } from '../../src/base/view-names';
 import { withProfile, withSite } from '../browsers/automation.mjs';
 import { createHeapSampler } from '../suites/soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';
@@ -50,13 +50,8 @@ async function createBenchPage(page: Page, address: string): Promise<Bench> {
   return { page, address, measure };
 }
 
-/** Shows the view in the page's main area (`data-stage`). Older builds lack that area and show views in tabs. */
-export async function showView(page: Page, view: Stage): Promise<void> {
-  const names = view === 'ring' ? 'overview|ring' : view; // the base checkout may have the tab's earlier name
-  const name = new RegExp(`^(${names})$`, 'i');
-  if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
-  else if (view !== 'ring') await page.getByRole('tab', { name }).click();
-}
+export const showView = (page: Page, view: Stage): Promise<void> =>
+  page.getByRole('radio', { name: STAGE_NAMES[view], exact: true }).click();
 
 /** Clicks Get, which selects the client form's default key, `cart:alice`. */
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
@@ -155,12 +150,7 @@ async function startTraffic(page: Page, address: string, preset?: string): Promi
     for (const name of [preset, 'Create cluster']) await page.getByRole('button', { name }).click();
   }
   await page.waitForTimeout(SETTLE_MS);
-  if ((await page.getByRole('radio', { name: 'Traffic' }).count()) > 0)
-    await page.getByRole('button', { name: 'Start traffic' }).click();
-  else
-    await page.evaluate(() =>
-      window.ringside?.startLoad({ perSecond: 12, keys: 40, valueBytes: 8, durationMs: 600_000 }),
-    );
+  await page.getByRole('button', { name: 'Start traffic' }).click();
   await page.waitForTimeout(SETTLE_MS);
 }
 

@@ -56,8 +56,4 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   'bench:page': { args: ['--base', '.', '--only', 'start', ...ONE_ROUND], prints: /Start-up.*, current +\d/s },
   'bench:storage': { args: ['1000', '1'], prints: /range scan to raw getAll +\d/ },
   'bench:why': { args: [], prints: /\d plain replays/ },
-  'bench:traced': {
-    args: ['--base', '.', '--only', 'calls', ...ONE_ROUND],
-    prints: /requests per CPU second, current +\d/,
-  },
 };

@@ -45,7 +45,7 @@ describe('a share link', () => {
       key: 'cart:alice',
       node: nodeId('n3'),
       request: requestId('r2'),
-      tab: 'gossip',
+      tab: 'events',
     };
     const run = await captureRun(lab, 'Lecture 3: who is down?', shown);
     expect(run.commands.length).toBeGreaterThan(49);

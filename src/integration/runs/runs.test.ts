@@ -130,3 +130,12 @@ describe('a run', () => {
     expect(refusal('[{"kill": "n1"}, {"runFor": 5}]')).toContain('{"steps": […]}');
   });
 });
+
+it.each([
+  [{ tab: 'gossip' }, { stage: 'gossip' }],
+  [{ tab: 'load' }, { stage: 'traffic' }],
+  [{ tab: 'versions', stage: 'merkle' }, { stage: 'merkle' }],
+  [{ tab: 'events' }, { tab: 'events' }],
+])('a run that was shown with %j opens with %j', (shown, expected) => {
+  expect(parseRun(JSON.stringify({ format: 'ringside-run', version: 1, commands: [], shown })).shown).toEqual(expected);
+});

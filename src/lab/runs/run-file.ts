@@ -8,6 +8,7 @@ import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, validate } from '../../base/text/parse-file';
+import { parseStage } from '../../base/view-names';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
@@ -57,7 +58,7 @@ export interface RunSelection {
   readonly key?: string | undefined;
   readonly node?: NodeId | undefined;
   readonly request?: RequestId | undefined;
-  /** The selected inspector tab. */
+  /** The tab of the side column. */
   readonly tab?: string | undefined;
   /** The view in the centre of the page. Default: the ring. */
   readonly stage?: string | undefined;
@@ -125,6 +126,13 @@ const shownSchema = exactObject('field', {
   views: viewChangesSchema.optional(),
 });
 
+/** Earlier releases could name a view in `tab`, which they showed beside the ring. Traffic was called `load`. */
+function withTabAsStage(shown: RunSelection): RunSelection {
+  const { tab, ...rest } = shown;
+  const view = tab === 'load' ? 'traffic' : parseStage(tab);
+  return view === undefined ? shown : { ...rest, stage: rest.stage ?? view };
+}
+
 const runSchema = exactObject('field', {
   format: z.literal(RUN_FORMAT),
   version: z.literal(VERSIONS, `is an unsupported version: this Ringside reads 1 to ${NEWEST_VERSION}`),
@@ -140,7 +148,7 @@ const runSchema = exactObject('field', {
     .regex(/^[0-9a-f]{12,64}$/, 'must be a SHA-256 in hex, or its first 12 digits or more')
     .optional(),
   protocol: z.int('must be a whole number').min(0, 'must be at least 0').optional(),
-  shown: shownSchema.optional(),
+  shown: shownSchema.transform(withTabAsStage).optional(),
   sessions: sessionsSchema.optional(),
 });
 

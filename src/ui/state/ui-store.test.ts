@@ -6,21 +6,6 @@ afterEach(() => {
   useUiStore.getState().choose({ projector: false });
 });
 
-it.each([
-  ['{"inspectorTab":"versions"}', 'story', 'ring'],
-  ['{"inspectorTab":"events"}', 'events', 'ring'],
-  ['{"inspectorTab":"versions","waitsBetweenActions":false}', 'story', 'versions'],
-])('the former preferences %s open the tab %s and, once, the view %s', async (former, sideTab, stage) => {
-  let stored = former;
-  vi.stubGlobal('localStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) });
-  const load = async () => {
-    vi.resetModules();
-    return (await import('./ui-store')).useUiStore.getState();
-  };
-  expect(await load()).toMatchObject({ sideTab, stage });
-  expect(await load()).toMatchObject({ sideTab, stage: 'ring' });
-});
-
 it('the UI store saves a changed preference without overwriting changes from another tab', () => {
   const stored = new Map([['ringside.choices', '{"theme":"dark","clients":["Ada","Bob"]}']]);
   vi.stubGlobal('localStorage', {

@@ -137,8 +137,7 @@ export interface UiState extends Selection, Preferences {
 
 const STORAGE_KEY = 'ringside.choices';
 
-/** Earlier releases had one row of tabs for the side tabs and the views, and stored it as `inspectorTab`. */
-const storedSchema = preferencesSchema.extend({ inspectorTab: z.string() }).partial();
+const storedSchema = preferencesSchema.partial();
 
 function areValidClientNames(clients: readonly string[]): boolean {
   return new Set(clients).size === clients.length && clients.every((name) => validateClientName(name) === undefined);
@@ -167,26 +166,15 @@ const NOTHING_SELECTED: Selection = {
   selectedEventIndex: undefined,
 };
 
-/** Returns the stored preferences, and the view that an earlier release last showed beside the ring. */
-function loadPreferences() {
-  const { inspectorTab, ...stored } = omitUndefined(readStored(STORAGE_KEY, storedSchema) ?? {});
-  // Releases without the story also stored their default tab, which was not a choice of the user.
-  const hasOldDefault = stored.waitsBetweenActions === undefined && inspectorTab === 'versions';
-  return {
-    stored: { ...omitUndefined({ sideTab: parseSideTab(inspectorTab) }), ...stored },
-    formerView: hasOldDefault ? undefined : parseStage(inspectorTab),
-  };
-}
+const loadPreferences = () => omitUndefined(readStored(STORAGE_KEY, storedSchema) ?? {});
 
-const { stored, formerView } = loadPreferences();
-const preferences: Preferences = { ...DEFAULTS, ...stored };
-if (formerView !== undefined) writeStored(STORAGE_KEY, preferences); // from now on, the address holds the view
+const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
 
 export const useUiStore = create<UiState>()((set) => ({
   ...preferences,
   ...NOTHING_SELECTED,
   viewPosition: 'live',
-  stage: formerView ?? 'ring',
+  stage: 'ring',
   keptFigure: undefined,
   heldFigures: 0,
   isSideFolded: false,
@@ -263,5 +251,5 @@ useUiStore.subscribe((now, before) => {
   const pickPreferences = (names: readonly (keyof Preferences)[]) =>
     Object.fromEntries(names.map((name) => [name, now[name]]));
   // Overwrite only changed preferences, because another tab may have changed the others.
-  writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences().stored, ...pickPreferences(changed) });
+  writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences(), ...pickPreferences(changed) });
 });

@@ -35,10 +35,8 @@ export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Pro
   select({ selectedKey: key, selectedNode: node, selectedRequest: request });
   if (key !== undefined) changeForm(client, (form) => withKey(form, key));
   const sideTab = parseSideTab(tab);
-  // Earlier releases could name a view in `tab`, which they showed beside the ring.
-  const formerView = tab === 'load' ? 'traffic' : parseStage(tab);
   choose({
-    stage: chosenStage ?? parseStage(stage) ?? formerView ?? 'ring',
+    stage: chosenStage ?? parseStage(stage) ?? 'ring',
     keptFigure: parseMechanism(figure),
     ...(sideTab === undefined ? {} : { sideTab }),
   });
