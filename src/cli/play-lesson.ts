@@ -55,7 +55,7 @@ export async function playLesson(
     },
     lines: [
       title,
-      lesson.version >= 2 ? `Objective: ${about}` : about,
+      lesson.hasObjective ? `Objective: ${about}` : about,
       ...(terms.length === 0 ? [] : [`Terms: ${terms.join(', ')}`]),
       ...steps.flatMap((step, i) => stepLines(step, `${i + 1} of ${steps.length}`)),
       '',

@@ -73,7 +73,6 @@ const askSchema = exactObject('field', {
     )
     .min(2)
     .max(MAX_ANSWERS),
-  /** Required before version 6. */
   because: boundedTextSchema(400).optional(),
   /** Label of the button that plays the step. */
   go: boundedTextSchema(40).optional(),
@@ -149,7 +148,6 @@ export const lessonSchema = exactObject('field', {
     .default([]),
   captions: captionsSchema.optional(),
   steps: z.array(stepSchema).min(1).max(MAX_STEPS),
-  /** Required before version 4. */
   try: boundedTextSchema(400).optional(),
   /** Whether `try` appears as written. Steps do not inherit it. */
   literal: z.boolean().optional(),
@@ -168,4 +166,12 @@ export interface LessonStep extends Omit<ParsedStep, 'do' | 'setup' | 'act' | 't
   readonly task: LessonTask | undefined;
 }
 
-export type Lesson = Omit<ParsedLesson, 'steps'> & { readonly steps: readonly LessonStep[] };
+/** What the version of a lesson's file says about its texts. */
+export interface LessonStyle {
+  /** Whether `about` is a learning objective. In version 1, it is a subtitle. */
+  readonly hasObjective: boolean;
+  /** Whether only the marked terms link to the glossary. Otherwise terms are linked automatically. */
+  readonly hasExplicitTermLinks: boolean;
+}
+
+export type Lesson = Omit<ParsedLesson, 'version' | 'steps'> & LessonStyle & { readonly steps: readonly LessonStep[] };

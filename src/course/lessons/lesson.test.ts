@@ -54,13 +54,7 @@ describe('a lesson', () => {
     ['a formula that does not end', lesson([{ say: 'It.', confirm: ['(1 = 1'] }]), /line 13.*cannot be read/],
     ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a placeholder has no closing \}/],
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
-    ['literal text in an old version', lesson([{ say: 'It.', literal: true }]), /literal needs lesson version 6/],
     ['another version', lesson([{ say: 'It.' }], { version: 9 }), /line 3.*version must be the number 1/],
-    [
-      'a stage in version 1',
-      lesson([{ say: 'It.', show: { stage: 'merkle' } }]),
-      /line 12.*stage needs lesson version 3/,
-    ],
     [
       'a waterfall without a request',
       lesson([{ say: 'It.', show: { stage: 'waterfall' } }], { version: 3 }),
@@ -94,7 +88,7 @@ describe('a lesson', () => {
       say: 'Hints hold [[ring]]',
       spans: { say: [{ text: 'Hints', term: 'hint' }, { text: ' hold [[ring]]' }] },
     });
-    expect(await play(3)).toEqual(await play(2));
+    expect((await play(3))?.spans).toEqual((await play(2))?.spans);
   });
 
   it('requires each question to have exactly one right answer', async () => {
@@ -113,5 +107,36 @@ describe('a lesson', () => {
     await expect(narrateLesson(read, where)).rejects.toThrow(
       /line 12.*after 0\.05 s of lab time the condition is still false/,
     );
+  });
+});
+
+describe('a lesson of an earlier version', () => {
+  const showsOf = (steps: readonly object[], version = 1) =>
+    parseLesson(lesson(steps, { version })).lesson.steps.map(({ show }) => show);
+
+  it('may use any field', () => {
+    const steps = [{ say: 'It {is.', literal: true, setup: [PUT], show: { stage: 'merkle' } }];
+    expect(showsOf(steps)).toEqual([{ stage: 'merkle' }]);
+  });
+
+  it('passes the second view and the selection on to later steps before version 3', () => {
+    const shows = [{ key: 'cart' }, { tab: 'gossip' }, { node: 'n2' }];
+    const steps = shows.map((show) => ({ say: 'It.', show }));
+
+    expect(showsOf(steps, 3)).toEqual(shows);
+    expect(showsOf(steps, 2)).toEqual([
+      { key: 'cart', tab: 'versions' },
+      { key: 'cart', tab: 'gossip' },
+      { node: 'n2', tab: 'gossip' },
+    ]);
+  });
+
+  it.each([
+    [1, false, false],
+    [2, true, true],
+    [3, true, false],
+  ])('keeps the style of version %i', (version, hasObjective, hasExplicitTermLinks) => {
+    const parsed = parseLesson(lesson([{ say: 'It.' }], { version })).lesson;
+    expect(parsed).toMatchObject({ hasObjective, hasExplicitTermLinks });
   });
 });

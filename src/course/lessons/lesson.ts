@@ -13,10 +13,10 @@ import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
 import { lessonProblem } from './lesson-problem';
 import { type Lesson, type LessonProblem, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
-import { checkVersion } from './lesson-versions';
 import { mergedConfig, sceneConfig, sceneRange } from './scene-config';
 import { mapStepTexts } from './step-texts';
 import { isActionControl, type LessonTask, MAX_PLOTTED_DESIGNS, type ParsedTask } from './task-schema';
+import { styleOf, upgradeLesson } from './upgrade-lesson';
 
 export type { Lesson, LessonStep } from './lesson-schema';
 
@@ -34,15 +34,16 @@ export function validateLesson(
   where: PathLocator = pathText,
   reject = createErrorThrower('bad-lesson', 'Invalid lesson', where),
 ): Lesson {
-  const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) => {
+  const file = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) => {
     const isMissing = path.length > 0 && path.reduce((value, name) => Object(value)[name], given) === undefined;
     return reject(path, field === undefined ? message : `${field} ${isMissing ? 'is missing. It ' : ''}${message}`);
   });
+  const written = upgradeLesson(file);
+
   settingsFrom(written.config, 'in-process', (path) => where(['config', ...path]));
   written.beside.forEach(({ config }, i) => {
     settingsFrom(mergedConfig(written.config, config), 'in-process', (path) => where(['beside', i, 'config', ...path]));
   });
-  checkVersion(written, reject);
 
   const steps = written.steps.map((step, i) => {
     const rejectInStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
@@ -53,7 +54,7 @@ export function validateLesson(
     return readLessonStep({ ...escaped, captions: { ...written.captions, ...step.captions } }, rejectInStep);
   });
 
-  const lesson = { ...written, steps };
+  const lesson = { ...written, ...styleOf(file), steps };
   if (lesson.literal && lesson.try !== undefined) lesson.try = escapeTemplate(lesson.try);
   checkFormulas(lesson, reject);
   steps.forEach(({ scene, task }, i) => {

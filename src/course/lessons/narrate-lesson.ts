@@ -160,7 +160,7 @@ async function playScene(
       steps: played.map((step) => ({
         run,
         moves: moves ?? new Map(),
-        ...narrateStep(step, scopeOf(step), !step.step.literal && hasExplicitTermLinks(lesson)),
+        ...narrateStep(step, scopeOf(step), !step.step.literal && lesson.hasExplicitTermLinks),
       })),
       try: end && lesson.try && interpolate(lesson.try, scopeOf(end)),
     };
@@ -168,12 +168,6 @@ async function playScene(
     for (const each of [lab, ...others]) await each.close();
   }
 }
-
-/** Version 2 lessons mark glossary links explicitly, and later versions may. Others are linked automatically. */
-const hasExplicitTermLinks = ({ version, steps }: Lesson): boolean =>
-  version === 2 ||
-  (version > 2 &&
-    steps.some(({ say, more = '', literal }) => !literal && splitTermLinks(say + more).some((span) => 'term' in span)));
 
 interface PlayedStep extends Pick<FormulaScope, 'from' | 'to' | 'names'>, Pick<NarratedTask, 'moves' | 'playFrom'> {
   readonly step: LessonStep;

@@ -90,11 +90,8 @@ describe('a task', () => {
   });
 
   it.each([
-    [{ task: TASK }, { version: 3, try: 'Go.' }, /task needs lesson version 4/],
-    [{}, { version: 3 }, /try is missing/],
     [{ task: CRASH }, {}, /a task needs a goal or an exercise/],
     [{ task: TASK, act: CRASH }, {}, /only one of ask, act, task and problem/],
-    [{ problem: { kind: 'read-path', seeds: [1] } }, {}, /problem needs lesson version 5/],
     [{ problem: { kind: 'read-paht', seeds: [1] } }, { version: 5 }, /no kind of problem 'read-paht'.*read-path/],
     [{ problem: { kind: 'read-path', seeds: [] } }, { version: 5 }, /seeds/],
     [{ problem: { kind: 'moved-keys', seeds: [1], numbers: { m: '1' } } }, { version: 5 }, /no number 'm'/],

@@ -19,7 +19,7 @@ import { unknownPartWarnings } from './unknown-parts';
 export interface PreparedLesson
   extends NarratedLesson,
     LessonSummary,
-    Pick<Lesson, 'version' | 'name' | 'title' | 'about' | 'minutes' | 'here'> {
+    Pick<Lesson, 'hasObjective' | 'name' | 'title' | 'about' | 'minutes' | 'here'> {
   readonly warnings: readonly string[];
 }
 

@@ -2,13 +2,13 @@
 import { truncateMiddle } from '../../base/text/truncate';
 import { unbroken } from '../problems/answers';
 import type { Problem, ProblemKind } from '../problems/problem';
-import { LESSON_FORMAT } from './lesson-schema';
+import { LESSON_FORMAT, LESSON_VERSION } from './lesson-schema';
 
 const MAX_SAY_CHARACTERS = 400;
 
 export const demonstrationOf = ({ name, title }: ProblemKind, { config, steps }: Problem) => ({
   format: LESSON_FORMAT,
-  version: 6,
+  version: LESSON_VERSION,
   name: `problem-${name}`,
   title,
   about: 'A cluster with the numbers of the problem plays its answer.',

@@ -32,17 +32,12 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
 }
 
 /** Returns what the step shows. Omits the step's highlight until the learner responds, so as not to give away the answer. */
-export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
+export function sceneOf({ steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const additions = DIAGRAM_PARTS.additions.filter((part) => show?.highlight?.includes(part));
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: additions }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
-  if (version >= 3) return { ...chosen, stage, panels, highlight };
-  // Formats before version 3 always show a second view. That tab and the selection persist until a step changes them.
-  const shows = steps.slice(0, step + 1).flatMap((each) => each.show ?? []);
-  const { key, node, request } = shows.findLast((each) => (each.key ?? each.node ?? each.request) !== undefined) ?? {};
-  const tab = shows.findLast((each) => each.tab !== undefined)?.tab ?? 'versions';
-  return { stage, panels, highlight, key, node, request, tab, view: show?.view };
+  return { ...chosen, stage, panels, highlight };
 }
 
 /**

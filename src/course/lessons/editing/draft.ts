@@ -8,7 +8,8 @@ import { commandText } from '../../../lab/runs/command-text';
 import { type Run, runToJson, withClientsOwnContext } from '../../../lab/runs/run-file';
 import { parseLesson } from '../lesson';
 import { appendCommands, emptyLesson, type Recording, TICK_US } from '../lesson-from-run';
-import { LESSON_VERSION, type LessonFile, lessonSchema, type StepFile } from '../lesson-schema';
+import { type LessonFile, lessonSchema } from '../lesson-schema';
+import { upgradeLesson } from '../upgrade-lesson';
 
 const MAX_SOURCES = 20;
 
@@ -21,7 +22,7 @@ const sourceSchema = z.object({ count: z.int().min(0), digest: z.string(), until
 type Source = z.output<typeof sourceSchema>;
 
 export const draftSchema = z.object({
-  lesson: z.custom<LessonFile>(isEditable),
+  lesson: z.custom<LessonFile>(isEditable).transform(upgradeLesson<LessonFile>),
   /** The runs whose further actions are appended, oldest first. */
   sources: z.array(sourceSchema),
   /** The digest of the file that was last opened or previewed. */
@@ -36,24 +37,7 @@ export function draftFromFile(text: string): Draft {
   const { value } = parseJsonFile(text, 'bad-lesson', 'Invalid lesson');
   if (!isEditable(value)) parseLesson(text); // throws the error, with its line
 
-  const file = value as LessonFile;
-  const steps = file.version < 3 ? withInheritedViews(file.steps) : file.steps;
-  return {
-    lesson: { ...file, version: LESSON_VERSION, steps },
-    sources: [],
-    origin: textDigest(text),
-    isEdited: false,
-  };
-}
-
-/** Before version 3, a step inherited the second view and the selection. */
-function withInheritedViews(steps: readonly StepFile[]): StepFile[] {
-  return steps.map((step, i) => {
-    const shows = steps.slice(0, i + 1).flatMap(({ show }) => show ?? []);
-    const { key, node, request } = shows.findLast((show) => show.key ?? show.node ?? show.request) ?? {};
-    const tab = shows.findLast((show) => show.tab)?.tab ?? 'versions';
-    return { ...step, show: { ...step.show, key, node, request, tab } };
-  });
+  return { lesson: upgradeLesson(value as LessonFile), sources: [], origin: textDigest(text), isEdited: false };
 }
 
 /** Throws LabError `no-lesson`. */

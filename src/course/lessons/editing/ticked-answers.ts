@@ -1,7 +1,7 @@
 // Keeps a ticked answer true to its step. A prediction records the result for which the answer was ticked, and an edit
 // that changes the result is a mistake until the author confirms the answer.
 
-import { LESSON_VERSION, type LessonFile } from '../lesson-schema';
+import type { LessonFile } from '../lesson-schema';
 import type { Mistake } from '../rehearsal';
 import { resultChangeText, type StepResult } from '../step-result';
 import { hasConditions, type Question } from './text-edits';
@@ -20,7 +20,7 @@ export function withRecordedResults(lesson: LessonFile, played: Played): LessonF
     return { ...step, ask: { ...step.ask, result } };
   });
 
-  return steps.every((step, i) => step === lesson.steps[i]) ? lesson : { ...lesson, version: LESSON_VERSION, steps };
+  return steps.every((step, i) => step === lesson.steps[i]) ? lesson : { ...lesson, steps };
 }
 
 export const changedResults = ({ steps }: LessonFile, played: Played): readonly Mistake[] =>

@@ -30,7 +30,6 @@ function sampleStory(): ActiveLesson['story'] {
     { run, from: 200, to: 300, show: { hide: ['gossip'] } },
   ]);
   return {
-    version: 5,
     name: 'sample',
     try: 'Try it.',
     steps: steps as readonly NarratedStep[],

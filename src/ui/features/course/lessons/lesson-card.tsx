@@ -111,7 +111,7 @@ export function LessonCard({ lesson, menu }: LessonCardProps) {
       </header>
       {namesStudent && <StudentName key={lesson.hash} enrolment={enrolment} className="shrink-0 text-xs" />}
       {step === 0 &&
-        story.version >= 2 &&
+        story.hasObjective &&
         chapter === undefined &&
         lesson.hash !== DEMO_ROUTE &&
         (back === undefined || back.to === 'assignment') &&

@@ -64,7 +64,7 @@ function Handout({ story }: { readonly story: PreparedLesson }) {
         <span>Date ____________</span>
       </p>
       <h1 className="mt-6 text-2xl font-semibold">{title}</h1>
-      <p className="text-black/70">{story.version >= 2 ? `Objective: ${about}` : about}</p>
+      <p className="text-black/70">{story.hasObjective ? `Objective: ${about}` : about}</p>
       {story.terms.length > 0 && <p className="text-black/70">Terms: {story.terms.join(', ')}</p>}
       <div className="mt-5 space-y-2">
         {steps.slice(0, Math.max(0, firstQuestion)).map((step) => (

@@ -5,7 +5,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { findMistakes } from '../../../../course/lessons/editing/mistakes';
 import { hasConditions, usesFormulas } from '../../../../course/lessons/editing/text-edits';
 import { changedResults } from '../../../../course/lessons/editing/ticked-answers';
-import { LESSON_VERSION, type LessonFile, type StepFile } from '../../../../course/lessons/lesson-schema';
+import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
 import { startNarrator } from '../../../../course/lessons/narration-client';
 import type { Mistake, Rehearsal } from '../../../../course/lessons/rehearsal';
 import { mapStepTexts } from '../../../../course/lessons/step-texts';
@@ -68,7 +68,6 @@ function withoutPlainTexts({ literal, takeaway: _, ...lesson }: LessonFile): Les
 
   return {
     ...lesson,
-    version: LESSON_VERSION,
     name: 'draft',
     title: '…',
     about: '…',
