@@ -55,7 +55,7 @@ function mergeEnrolments<T extends Keyed>(stored: readonly T[], changed: readonl
   return withNewest(stored, isEqual(stored, base) ? changed : changed.filter(isEdited));
 }
 
-/** Earlier releases keep one student for each assignment, so their open tabs would delete the others from this list. */
+/** Earlier releases keep one student for each assignment. Their list is only read, into `storedStudents`. */
 const legacyEnrolments = new WorkDocument<z.output<typeof legacySchema>[]>({
   name: 'enrolments',
   schema: z.array(legacySchema),
@@ -147,7 +147,6 @@ export function loadStudents(): Promise<void> {
   return loading;
 }
 
-legacyEnrolments.useValue.subscribe(() => void storedStudents.refresh());
 storedStudents.useValue.subscribe(({ enrolments }) => {
   if (enrolments.length > 0 && useOwner.getState() === NO_STUDENT) void followSignIn();
 });

@@ -1,4 +1,4 @@
-// Reads the database in which earlier releases keep a student's work. It stays in place for their open tabs.
+// Reads the database in which earlier releases keep a student's work. It can hold the only copy, so it stays in place.
 import { z } from 'zod';
 import { drainObsoleteDatabase, lazyDatabase } from '../browser/lazy-database';
 import { createRecordStore } from '../browser/record-store';

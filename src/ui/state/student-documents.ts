@@ -16,10 +16,10 @@ export function ownedDocument<T>(owner: string, kind: DocumentKind<T>): WorkDocu
 /** Like `ownedDocument`, for work that can be done without an enrolment. An heir's document follows that work. */
 export function inheritedDocument<T>(owner: string, kind: DocumentKind<T>, inherits = isHeir): WorkDocument<T> {
   const unowned = ownedDocument(NO_STUDENT, kind);
-  const readLegacy = async (): Promise<T | undefined> =>
+  const readInherited = async (): Promise<T | undefined> =>
     inherits(owner) && !isEqual(await unowned.refresh(), kind.empty) ? unowned.value : undefined;
 
-  return owner === NO_STUDENT ? unowned : ownedDocument(owner, { ...kind, readLegacy });
+  return owner === NO_STUDENT ? unowned : ownedDocument(owner, { ...kind, readInherited });
 }
 
 /** Gives access to a document of whichever student is signed in. */

@@ -1,6 +1,6 @@
 // The work store on the browser's IndexedDB. A new WorkDocument is what a new visit creates.
 // @module-tag long
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { z } from 'zod';
 import { textDigest } from '../../base/sha256';
@@ -65,7 +65,22 @@ it('merges what an earlier release writes at every start, without undoing a dele
   await expect.poll(stored).toMatchObject({ title: 'Mine' });
 });
 
-it('gives an earlier release’s shared work to every id that it enrolled, also while its tab is open', async () => {
+it('reads an earlier release’s work once in a visit, and not at each save', async () => {
+  const readLegacy = vi.fn(async () => 1);
+  const merge = (stored: number, changed: number, base: number) => stored + changed - base;
+  const kind = { name: 'count', schema: z.number(), empty: 0, merge, readLegacy };
+  const first = await visit(kind);
+
+  readLegacy.mockResolvedValue(10);
+  first.set(2);
+  expect(await first.refresh()).toBe(2);
+  expect(readLegacy).toHaveBeenCalledOnce();
+
+  expect((await visit(kind)).value).toBe(11);
+  expect(await first.refresh(), 'the first tab does not merge its older copy again').toBe(11);
+});
+
+it('gives an earlier release’s shared work to every id that it enrolled', async () => {
   const design = { kind: 'design', name: 'a', points: 1, task: readyTasks()[0]?.task } as DesignItem;
   const items = [
     design,
@@ -97,9 +112,6 @@ it('gives an earlier release’s shared work to every id that it enrolled, also 
   expect(await workOf('c3')).toEqual([undefined, undefined, false]);
   expect(await workOf('b2')).toEqual([undefined, 'first', true]);
   expect(await workOf('A 1')).toEqual(['Overlap', 'first', true]);
-
-  await exercises.put('code', { source: 'second' }, 'compare-clocks');
-  expect(await workOf('A 1')).toEqual(['Overlap', 'second', true]);
 });
 
 it('work that release 10f0e110 hid behind a misspelt name returns, together with the work done since', async () => {
