@@ -196,7 +196,7 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet(['10', '', '']));
 });
 
-test('the grader asks for a missing maximum, offers decimal commas and keeps a download anonymous', async ({
+test('the grader asks for a missing maximum or encoding, offers decimal commas and keeps a download anonymous', async ({
   page,
 }) => {
   const choose = (label: string, name: string) =>
@@ -214,6 +214,16 @@ test('the grader asks for a missing maximum, offers decimal commas and keeps a d
   await expect(page.getByRole('button', { name: 'Save filled-in sheet' })).toBeDisabled();
   await page.getByLabel('Maximum grade').fill('100');
   expect(String(await saveFile(page, 'Save filled-in sheet'))).toContain('sa@example.invalid,100,');
+
+  const text = readFileSync(fixturePath('grading/moodle-4.5/gradebook-export.csv'), 'utf8');
+  await upload(page, 'Choose grade sheet', 'excel.csv', Buffer.from(text.replace('\ufeff', ''), 'latin1'));
+  await expect(page.getByRole('alert').filter({ hasText: 'its encoding is not UTF-8' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Grade sheet' })).toHaveCount(0);
+  await page.getByLabel('Encoding').selectOption({ index: 1 });
+  await page.getByLabel('Maximum grade').fill('100');
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toContain(
+    'Tést,Àccentß,001001,,,sa@example.invalid,100,',
+  );
 });
 
 test('a regrade keeps the teacher’s grades unless they choose otherwise, and shows flags and reasons', async ({

@@ -41,9 +41,9 @@ async function grade(...args: string[]) {
 }
 
 /** Returns the grade cells of the filled-in sheet. */
-async function gradesIn(download: string, sheet: string) {
+async function gradesIn(download: string, sheet: string, ...options: string[]) {
   copyFileSync(sheet, join(folder, 'sheet.csv'));
-  await grade(download, '--assignment', homework('assignment.json'), '--sheet', join(folder, 'sheet.csv'));
+  await grade(download, '--assignment', homework('assignment.json'), '--sheet', join(folder, 'sheet.csv'), ...options);
   return readTable('sheet-graded.csv').map((row) => row.Grade ?? Object.values(row).at(-1));
 }
 
@@ -116,15 +116,21 @@ it.each([
   [homework('moodle.zip'), homework('moodle.csv'), ['100', '33.33']],
   [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
-  [gradingCase('plain.zip'), gradingCase('canvas-excel.csv'), ['10', '3,33', '']],
 ])(
   'the grade command fills in a grade sheet without flagging any student (case %#)',
   async (download, sheet, grades) => {
     expect(await gradesIn(download, sheet)).toEqual(grades);
     expect(messages()).not.toContain('flagged');
-    expect(messages().includes('Windows-1252')).toBe(sheet.includes('excel'));
   },
 );
+
+it('a sheet that Excel saved in Windows-1252 needs --encoding, and is saved as UTF-8', async () => {
+  const inputs = [gradingCase('plain.zip'), gradingCase('canvas-excel.csv')] as const;
+  await expect(gradesIn(...inputs)).rejects.toThrow(/encoding is not UTF-8.*--encoding.*CSV UTF-8/);
+
+  expect(await gradesIn(...inputs, '--encoding', 'windows-1252')).toEqual(['10', '3,33', '']);
+  expect(readFileSync(join(folder, 'sheet-graded.csv'), 'utf8')).toMatch(/^\ufeff[^\ufffd]+$/);
+});
 
 it.each([
   ['borrowed.zip', 'canvas.csv', /flagged: cother .*the id in the file belongs to Student B \(102\)/],

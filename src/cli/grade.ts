@@ -156,7 +156,7 @@ async function openSheet(
   values: Options,
   files: OutputFiles,
 ): Promise<SheetTarget> {
-  const sheet = parseSheet(await readBytes(source), values.encoding);
+  const sheet = parseSheet(await readBytes(source), { encoding: values.encoding, option: '--encoding' });
   const column = findGradeColumn(sheet, title, values.column);
 
   const path = `${source.replace(/\.csv$/i, '')}-graded.csv`;

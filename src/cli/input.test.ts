@@ -21,7 +21,7 @@ test('readText decodes a file in the given encoding, or throws an error that nam
   const latin1 = saveScript(Buffer.from('{ "a": "Zoë" }', 'latin1'));
   expect(await readText(latin1, 'latin1')).toBe('{ "a": "Zoë" }');
   await expect(readText(latin1)).rejects.toThrow(
-    `${latin1} cannot be read: it is not in UTF-8. If line 1 should have “Zoë”`,
+    `${latin1} cannot be read: its encoding is not UTF-8. Save it as UTF-8, or give its encoding with --encoding`,
   );
   await expect(readText(folder)).rejects.toThrow(`${folder} cannot be read: it is a folder.`);
   await expect(readText(join(folder, 'none'))).rejects.toThrow('none cannot be read: there is no such file.');

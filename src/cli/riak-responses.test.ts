@@ -109,7 +109,7 @@ it.each([
 it.each([
   ['its Content-Length is 9', single('text/plain', 9, 'pen')],
   ['the body is binary', Buffer.from(single('image/png', 4, '\x89PNG'), 'latin1')],
-  ['it is not in UTF-8', Buffer.from(single('text/plain', 3, 'Zoë'), 'latin1')],
+  ['its encoding is not UTF-8', Buffer.from(single('text/plain', 3, 'Zoë'), 'latin1')],
   ['several HTTP responses', textOf('one-value.txt').repeat(2)],
   ['only the headers', 'HTTP/1.1 204 No Content\r\n\r\n'],
   ['(503 Service Unavailable): request timed out', 'HTTP/1.1 503 Service Unavailable\r\n\r\nrequest timed out\n'],

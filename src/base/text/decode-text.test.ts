@@ -18,8 +18,6 @@ it.each([
   ['UTF-8 with a byte order mark', utf8(`\ufeff${TEXT}`)],
   ['little-endian UTF-16 with a byte order mark', utf16(`\ufeff${TEXT}`, 'le')],
   ['big-endian UTF-16 with a byte order mark', utf16(`\ufeff${TEXT}`, 'be')],
-  ['little-endian UTF-16 without a byte order mark', utf16(TEXT, 'le')],
-  ['big-endian UTF-16 without a byte order mark', utf16(TEXT, 'be')],
 ])('decodeText reads %s', (_name, bytes) => {
   expect(decodeText(bytes)).toBe(TEXT);
 });
@@ -34,28 +32,27 @@ it('decodeText uses the `encoding` option unless the bytes start with a byte ord
   expect(decodeText(utf8('\ufeffZoë'), { encoding: 'latin1' }), 'a byte order mark overrides the option').toBe('Zoë');
 });
 
-it('decodeText rejects text that is not UTF-8, and suggests Windows-1252 with a decoded sample', () => {
-  const bytes = oneByteEach('{\r  "a": 1,\r  "b": "cart:zoë–2" }', WINDOWS);
-  expect(() => decodeText(bytes, { option: '--encoding' })).toThrow(
-    'it is not in UTF-8. If line 3 should have “zoë–2”, it is in Windows-1252 (or Latin-1): specify --encoding windows-1252.',
-  );
+it('decodeText names the encoding as the cause, and the option if there is one', () => {
+  const bytes = oneByteEach('zoë');
+  expect(() => decodeText(bytes)).toThrow(/^its encoding is not UTF-8\. Save it as UTF-8$/);
+  expect(() => decodeText(bytes, { option: '--encoding' })).toThrow('give its encoding with --encoding, such as');
 });
 
-it('decodeText names the line that has invalid bytes in an otherwise valid UTF-8 file', () => {
-  const own = utf8('größer \ufffd\nschön\n');
-  const bytes = Uint8Array.from([...own, ...oneByteEach('müde')]);
-  expect(() => decodeText(bytes)).toThrow('it is in UTF-8, but line 3 has invalid bytes (“müde”');
+it('decodeText reads UTF-16 without a byte order mark only if it is chosen', () => {
+  const bytes = utf16('id,name', 'le');
+  expect(() => decodeText(bytes)).toThrow('its encoding is not UTF-8');
+  expect(decodeText(bytes, { encoding: 'utf-16le' })).toBe('id,name');
 });
 
 it.each([
-  ['UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0), 'it is in UTF-32: save it as UTF-8'],
-  ['UTF-32 without a byte order mark', Uint8Array.of(0x7b, 0, 0, 0), 'it is in UTF-32'],
-  ['a zip', Uint8Array.of(0x50, 0x4b, 3, 4, 0x14, 0, 0, 0), 'it is binary'],
-  ['half a character of UTF-16', Uint8Array.of(0xff, 0xfe, 0x41), 'it is damaged, or not in UTF-16LE'],
-])('decodeText rejects %s', (_name, bytes, message) => {
-  expect(() => decodeText(bytes)).toThrow(message);
+  ['UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
+  ['UTF-32 without a byte order mark', Uint8Array.of(0x7b, 0, 0, 0)],
+  ['a zip', Uint8Array.of(0x50, 0x4b, 3, 4, 0x14, 0, 0, 0)],
+  ['half a character of UTF-16', Uint8Array.of(0xff, 0xfe, 0x41)],
+])('decodeText rejects %s', (_name, bytes) => {
+  expect(() => decodeText(bytes)).toThrow('Save it as UTF-8');
 });
 
-it('decodeText rejects an unknown encoding and suggests the closest name', () => {
-  expect(() => decodeText(utf8('a'), { encoding: 'window-1252' })).toThrow("did you mean 'windows-1252'?");
+it('decodeText rejects an unknown encoding', () => {
+  expect(() => decodeText(utf8('a'), { encoding: 'window-1252' })).toThrow("there is no encoding 'window-1252'");
 });

@@ -51,8 +51,8 @@ it.each<[string, string | Uint8Array]>([
   expect(JSON.parse(JSON.stringify(values(await read(given))).replaceAll('"ID"', '"id"'))).toEqual(EXPECTED);
 });
 
-it('Windows-1252 text is rejected with a line number, unless the encoding is given', async () => {
-  await expect(read(encodeWindows1252(PEOPLE))).rejects.toThrow('If line 2 should have “Zoë”, it is in Windows-1252');
+it('Windows-1252 text is rejected, unless the encoding is given', async () => {
+  await expect(read(encodeWindows1252(PEOPLE))).rejects.toThrow('its encoding is not UTF-8');
   expect(values(await read(encodeWindows1252(PEOPLE), {}, 'data', 'windows-1252'))).toEqual(EXPECTED);
 });
 

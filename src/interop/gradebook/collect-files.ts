@@ -40,7 +40,7 @@ interface Container {
 }
 
 export interface CollectOptions {
-  /** The fallback encoding for files that are not in UTF-8 or UTF-16. */
+  /** The fallback encoding for files that are not in UTF-8 and have no byte-order mark. */
   readonly encoding?: string | undefined;
   /** Set if all entries are one student's upload. */
   readonly uploader?: Participant;

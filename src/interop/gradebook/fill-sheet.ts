@@ -9,9 +9,6 @@ import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { createRowMatcher, UNKNOWN_ACCOUNT, UNKNOWN_ID } from './match-rows';
 import { type Cell, editSheet, hasUnknownStatuses, type Row, type Sheet, type SheetStudent, sheetError } from './sheet';
 
-const ENCODING_NOTE =
-  'The sheet is not in UTF-8, so it was read as Windows-1252. If its names look wrong, save it from Excel as “CSV UTF-8”.';
-
 const DRAFTS_NOTE =
   'Drafts could not be checked, because the worksheet’s statuses were not recognised. Look for drafts in Moodle, or download the worksheet in English.';
 
@@ -124,7 +121,7 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
   const { assignment, students } = markAnonymous(gradebook, sheet);
   if (sheet.students.length === 0) throw sheetError('it lists no students. Export it again without filters');
   const values = new Map<Cell, string>();
-  const notes = new Set(sheet.isEncodingAssumed ? [ENCODING_NOTE] : []);
+  const notes = new Set<string>();
   const feedbackColumn = findCommentColumn(sheet, column);
 
   const match = createRowMatcher(sheet, students);

@@ -137,7 +137,7 @@ async function checkClass(seed: number): Promise<void> {
   const { bytes, delimiter, head, rows, listsGroups, isExcel } = generateSheet(course, random);
   const entries = course.files.map(({ path, text }) => ({ path, sizeBytes: text.length, read: () => utf8(text) }));
   const gradebook = await gradeClass(ASSIGNMENT, buildRoster(ASSIGNMENT, await collectFiles(entries)), async () => []);
-  const sheet = parseSheet(bytes);
+  const sheet = parseSheet(bytes, { encoding: isExcel ? 'windows-1252' : undefined });
   const { text, notes, filled } = fillSheet(sheet, findGradeColumn(sheet, ASSIGNMENT.title), gradebook);
   const after = Papa.parse<string[]>(text, { delimiter, skipEmptyLines: true }).data;
   const omitsRows = sheet.lms === 'Moodle' && !notes[0]?.startsWith('No row matches');

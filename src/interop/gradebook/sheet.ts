@@ -1,8 +1,7 @@
 // Parses a grade sheet exported by Canvas or Moodle. Cells keep their positions in the text, which CSV libraries do not
 // report, so that a grade can be replaced without rewriting anything else.
 import { LabError, thrownMessage } from '../../base/lab-error';
-import { decodeText } from '../../base/text/decode-text';
-import { locateInvalidUtf8 } from '../../base/text/invalid-utf8';
+import { type DecodeOptions, decodeText } from '../../base/text/decode-text';
 import { isZip } from '../../base/zip-entries';
 import { normalizeStudentId } from '../../course/assignments/student-id';
 import type { Participant } from './participant';
@@ -34,8 +33,6 @@ export interface SheetStudent {
 
 export interface Sheet {
   readonly text: string;
-  /** Whether the text was read as Windows-1252 because it is not UTF-8. */
-  readonly isEncodingAssumed: boolean;
   readonly separator: string;
   readonly headings: readonly string[];
   /** The rows below the header. */
@@ -67,10 +64,10 @@ const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 export const sheetError = (why: string): LabError =>
   new LabError('bad-sheet', `The grade sheet cannot be filled in: ${why}.`);
 
-/** Parses a Canvas or Moodle grade sheet. Throws LabError `bad-sheet`. */
-export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
+/** Parses a Canvas or Moodle grade sheet. Throws LabError `bad-sheet` or `bad-encoding`. */
+export function parseSheet(bytes: Uint8Array, options: DecodeOptions = {}): Sheet {
   checkSheetSize(bytes.length);
-  const { text, isEncodingAssumed } = decodeSheet(bytes, encoding);
+  const text = decodeSheet(bytes, options);
   if (text.trim() === '') throw sheetError('it is empty. Export it again');
   const start = text.slice(0, 4000).replace(/"[^"]*"/g, '');
   const separator = [',', ';', '\t'].reduce((best, next) =>
@@ -80,7 +77,7 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
   for (const [i, header] of rows.slice(0, 10).entries()) {
     const headings = header.map(({ value }) => value);
     const findColumn = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
-    const sheet = { text, isEncodingAssumed, separator, headings, rows: rows.slice(i + 1) };
+    const sheet = { text, separator, headings, rows: rows.slice(i + 1) };
     const studentRows = (idColumn: number, nameColumn = -1) =>
       sheet.rows.flatMap((row) => readStudentRow(row, headings, idColumn, nameColumn) ?? []);
     if (findColumn(/^(Student|LastName)$/i) >= 0 && findColumn(/^ID$/i) >= 0)
@@ -147,18 +144,16 @@ export function checkSheetSize(sizeBytes: number): void {
   if (sizeBytes > MAX_SHEET_MIB * 1024 * 1024) throw sheetError(`it is larger than ${MAX_SHEET_MIB} MiB`);
 }
 
-/** Keeps a byte-order mark if present. Adds one to Windows-1252 input, so that Excel reads the output as UTF-8. */
-function decodeSheet(bytes: Uint8Array, encoding: string | undefined): Pick<Sheet, 'text' | 'isEncodingAssumed'> {
+/** Keeps UTF-8's byte-order mark. Adds one to a sheet in a chosen encoding, so that Excel reads the output as UTF-8. */
+function decodeSheet(bytes: Uint8Array, options: DecodeOptions): string {
   if (isZip(bytes)) throw sheetError('it is a workbook or a zip. Export it as CSV');
-  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb;
-  const decodeWindows1252 = (part: Uint8Array): string => decodeText(part, { encoding: 'windows-1252' });
+
+  const needsMark = (bytes[0] === 0xef && bytes[1] === 0xbb) || options.encoding !== undefined;
   try {
-    const text = decodeText(bytes, { encoding, option: '--encoding' });
-    return { text: hasMark ? `\ufeff${text}` : text, isEncodingAssumed: false };
+    return (needsMark ? '\ufeff' : '') + decodeText(bytes, options);
   } catch (thrown) {
-    if (encoding !== undefined || hasMark || bytes.includes(0) || locateInvalidUtf8(bytes, decodeWindows1252).isMixed)
-      throw sheetError(thrownMessage(thrown));
-    return { text: `\ufeff${decodeWindows1252(bytes)}`, isEncodingAssumed: true };
+    const message = `The grade sheet cannot be read: ${thrownMessage(thrown)}. In Excel, the file type is “CSV UTF-8”.`;
+    throw new LabError('bad-encoding', message, { cause: thrown });
   }
 }
 

@@ -5,7 +5,8 @@ import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../../interop/data/data-file';
 import { terminateFileWorker } from '../../../../interop/files/files-client';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
-import { FileButton, Labelled, Select } from '../../../components/fields';
+import { EncodingField } from '../../../components/encoding-field';
+import { FileButton } from '../../../components/fields';
 import { DataPreview } from './data-preview';
 import { FormatField } from './format-field';
 import { HistoryDialog } from './history-dialog';
@@ -56,15 +57,6 @@ function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-const ENCODINGS = {
-  'windows-1252': 'Western Europe (Windows-1252, Latin-1)',
-  'windows-1250': 'Central Europe (Windows-1250)',
-  'windows-1251': 'Cyrillic (Windows-1251)',
-  macintosh: 'Classic Mac OS (Mac Roman)',
-  shift_jis: 'Japanese (Shift JIS)',
-  gb18030: 'Chinese (GB 18030)',
-} as const;
-
 function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
   const [encoding, setEncoding] = useState('');
   const { name, opened } = file;
@@ -80,18 +72,7 @@ function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; read
     <DialogFrame title={name} onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
       <p role="alert">This file cannot be read: {opened.problem}.</p>
       {opened.asksEncoding ? (
-        <Labelled label="Encoding" className="mt-3 block">
-          <Select
-            value={encoding}
-            options={Object.entries(ENCODINGS)}
-            onChange={chooseEncoding}
-            className="h-8 max-w-80"
-          >
-            <option value="" disabled>
-              Choose an encoding…
-            </option>
-          </Select>
-        </Labelled>
+        <EncodingField value={encoding} onChange={chooseEncoding} className="mt-3 block" />
       ) : (
         <div className="mt-3 flex">
           <FormatField />

@@ -7,6 +7,7 @@ import { getDroppedItems } from '../../../browser/dropped-items';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
+import { EncodingField } from '../../../components/encoding-field';
 import { Checkbox, FileButton } from '../../../components/fields';
 import { PANEL_CLASS, PageFrame } from '../assignments/page-frame';
 import { ClassResults } from './class-results';
@@ -16,11 +17,12 @@ import {
   chooseAssignment,
   chooseGradeSheet,
   loadDroppedGradingFiles,
+  loadGradeSheet,
   useGrading,
 } from './grading-state';
 
 export function GradingPage() {
-  const { assignment, uploads, sheet, allSeeds, progress, gradebook, error } = useGrading();
+  const { assignment, uploads, sheet, encodedSheet, allSeeds, progress, gradebook, error } = useGrading();
 
   return (
     <PageFrame
@@ -43,8 +45,20 @@ export function GradingPage() {
               : (uploads[0]?.[0] ?? 'The zip from Canvas or Moodle, or the students’ files')}
           </p>
           <FileButton label="Choose grade sheet" onFiles={chooseGradeSheet} />
-          <p>{sheet?.name ?? `Optional. ${WHICH_SHEET.Moodle} ${WHICH_SHEET.Canvas}`}</p>
+          <p>{sheet?.name ?? encodedSheet?.file.name ?? `Optional. ${WHICH_SHEET.Moodle} ${WHICH_SHEET.Canvas}`}</p>
         </div>
+        {encodedSheet?.error !== undefined && (
+          <p role="alert" className="text-bad">
+            {encodedSheet.error} You can also choose its encoding here.
+          </p>
+        )}
+        {encodedSheet !== undefined && (
+          <EncodingField
+            value={encodedSheet.encoding ?? ''}
+            onChange={(encoding) => void loadGradeSheet(encodedSheet.file, encoding).catch(showError)}
+            className="block"
+          />
+        )}
         <Checkbox checked={allSeeds} onChange={(isOn) => changeGradingInputs({ allSeeds: isOn })}>
           Replay every seed of each solution instead of a sample (slower)
         </Checkbox>

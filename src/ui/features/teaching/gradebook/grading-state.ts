@@ -1,6 +1,6 @@
 // The grading page's files and grades. They are kept in memory only, and persist while the teacher views a run.
 import { create } from 'zustand';
-import { thrownMessage } from '../../../../base/lab-error';
+import { LabError, thrownMessage } from '../../../../base/lab-error';
 import { formatOf } from '../../../../base/text/parse-file';
 import type { Assignment } from '../../../../course/assignments/assignment';
 import { parseAssignment } from '../../../../course/assignments/assignment-file';
@@ -21,7 +21,9 @@ interface Inputs {
 }
 
 interface GradingState extends Inputs {
-  readonly sheet?: { readonly name: string; readonly content: Sheet };
+  readonly sheet?: { readonly name: string; readonly content: Sheet } | undefined;
+  /** Set if the sheet is not in UTF-8. `error` says why it cannot be read in the chosen encoding, or without one. */
+  readonly encodedSheet?: { readonly file: File; readonly encoding?: string; readonly error?: string } | undefined;
   /** For each row in which the teacher has chosen: whether it keeps the sheet's grade. */
   readonly choices: ReadonlyMap<SheetStudent, boolean>;
   readonly progress?: { readonly done: number; readonly total: number } | undefined;
@@ -57,10 +59,19 @@ export const chooseAssignment = (files: readonly File[]): void =>
 
 export const chooseGradeSheet = ([file]: readonly File[]): void => void (file && loadGradeSheet(file).catch(showError));
 
-async function loadGradeSheet(file: File): Promise<void> {
+export async function loadGradeSheet(file: File, encoding?: string): Promise<void> {
   checkSheetSize(file.size);
-  const content = parseSheet(new Uint8Array(await file.arrayBuffer()));
-  useGrading.setState({ sheet: { name: file.name, content }, choices: new Map() });
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const chosen = encoding === undefined ? undefined : { file, encoding };
+
+  try {
+    const content = parseSheet(bytes, { encoding });
+    useGrading.setState({ sheet: { name: file.name, content }, encodedSheet: chosen, choices: new Map() });
+  } catch (thrown) {
+    const asksEncoding = chosen !== undefined || (thrown instanceof LabError && thrown.code === 'bad-encoding');
+    if (!asksEncoding) throw thrown;
+    useGrading.setState({ sheet: undefined, encodedSheet: { ...chosen, file, error: thrownMessage(thrown) } });
+  }
 }
 
 /**
