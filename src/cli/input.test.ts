@@ -26,7 +26,7 @@ test('readText decodes a file in the given encoding, or throws an error that nam
   await expect(readText(folder)).rejects.toThrow(`${folder} cannot be read: it is a folder.`);
   await expect(readText(join(folder, 'none'))).rejects.toThrow('none cannot be read: there is no such file.');
   expect(() => parseJsonInput('{a: 1}', '--config')).toThrow(
-    '--config cannot be read at line 1, column 2: a has no quotes',
+    '--config cannot be read at line 1, column 2: invalid symbol at “a”',
   );
 });
 

@@ -217,7 +217,7 @@ it('the importer detects JSON Lines by content and reports errors by line', asyn
     'line 1 is not valid JSON: “# people”',
   );
   await expect(read('{"id":"a"}\n{"id":"b","n":NaN}', {}, 'x.jsonl')).rejects.toThrow(
-    /line 2 .*column 15: JSON has no NaN/,
+    /line 2 .*column 15: invalid symbol at “NaN”/,
   );
 });
 

@@ -73,7 +73,7 @@ describe('an invalid script', () => {
       withSteps('{ "put": ["id", 12345678901234567890] }'),
       'at line 3, column 21: 12345678901234567890 exceeds number precision and would become 12345678901234567000: write it as text, "12345678901234567890".',
     ],
-    ['{ "steps": [], // none\n}', 'Invalid script at line 1, column 16: JSON has no comments: remove this one.'],
+    ['{ "steps": [], // none\n}', 'Invalid script at line 1, column 16: invalid comment token at “// none”.'],
   ])('is rejected with the reason: %s', (text, message) => {
     expect(() => parseScript(text)).toThrow(message);
   });

@@ -68,7 +68,7 @@ describe('parsing a value input', () => {
     });
     expect(parseValueInput('{a: 1}', 'json')).toEqual({
       ok: false,
-      problem: 'Not JSON: line 1, column 2: a has no quotes: write "a".',
+      problem: 'Not JSON: line 1, column 2: invalid symbol at “a”.',
     });
   });
 
