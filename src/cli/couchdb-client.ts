@@ -1,6 +1,7 @@
 // Reads from one CouchDB database. Only this file sees the credentials, and no message has them or the server's own text.
 import { unescape as decodeLeniently } from 'node:querystring';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { getStreamAsBuffer, MaxBufferError } from 'get-stream';
 import type { z } from 'zod';
 import { LabError, tryIgnoringLabError } from '../base/lab-error';
 import { parseJsonDocuments } from '../interop/data/json-documents';
@@ -91,18 +92,6 @@ async function withRetries(send: () => Promise<Response>): Promise<Response> {
   }
 }
 
-/** Returns undefined if the body is too large. */
-async function readBody({ body }: Response, maxMib: number): Promise<string | undefined> {
-  const parts: Uint8Array[] = [];
-  let size = 0;
-  for await (const part of body ?? []) {
-    size += part.length;
-    if (size > maxMib * 2 ** 20) return undefined;
-    parts.push(part);
-  }
-  return Buffer.concat(parts).toString();
-}
-
 /** Makes no request yet. Call it before loading the user's module. Throws LabError `bad-arguments`. */
 export function openDatabase(address: string, maxResponseMib = MAX_RESPONSE_MIB): ReadDatabase {
   const url = parseAddress(address);
@@ -116,7 +105,10 @@ export function openDatabase(address: string, maxResponseMib = MAX_RESPONSE_MIB)
   const fail = (problem: string, Failure = LabError): never => {
     throw new Failure('no-database', `${database} cannot be read: ${problem}.`);
   };
-  const failToConnect = (thrown: unknown) => fail(connectionProblem(thrown));
+  const failToRead = (thrown: unknown) =>
+    thrown instanceof MaxBufferError
+      ? fail(`a response is larger than ${maxResponseMib} MiB`, ResponseTooLarge)
+      : fail(connectionProblem(thrown));
 
   return async (path, schema, body) => {
     const response = await withRetries(() =>
@@ -126,10 +118,9 @@ export function openDatabase(address: string, maxResponseMib = MAX_RESPONSE_MIB)
         signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
         ...(body && { method: 'POST', body: JSON.stringify(body) }),
       }),
-    ).catch(failToConnect);
-    const text =
-      (await readBody(response, maxResponseMib).catch(failToConnect)) ??
-      fail(`a response is larger than ${maxResponseMib} MiB`, ResponseTooLarge);
+    ).catch(failToRead);
+    const reading = response.body && getStreamAsBuffer(response.body, { maxBuffer: maxResponseMib * 2 ** 20 });
+    const text = (await reading?.catch(failToRead))?.toString() ?? '';
     if (!response.ok) fail(statusProblem(response.status, authorization !== undefined));
 
     // One line of JSON Lines is parsed without the slow search for duplicate names, which a server does not send.

@@ -134,7 +134,7 @@ test('the command survives an endless loop, an exit and a crash of Node', async 
 test('a tsconfig.json that extends a missing package is a warning, and the files that it extends are watched', async () => {
   const aliasTo = (name: string) => JSON.stringify({ compilerOptions: { paths: { pick: [`./${name}.ts`] } } });
   const files = {
-    'tsconfig.json': '{ "extends": ["shared/base.json", "./config/paths"] }',
+    'tsconfig.json': JSON.stringify({ extends: 'shared/base.json', ...JSON.parse(aliasTo('config/first')) }),
     'config/paths.json': aliasTo('first'),
     'config/first.ts': 'export const pick = (a, b) => a;',
     'config/second.ts': 'export const pick = (a, b) => b;',
@@ -145,6 +145,7 @@ test('a tsconfig.json that extends a missing package is a warning, and the files
   const first = await run();
   expect([resultOf(first), first.loadLogs]).toEqual([{ n: 7 }, [expect.stringMatching(/^Warning: tsconfig.*shared/)]]);
   expect((await save('node_modules/shared/base.json', '{}')).loadLogs).toEqual([]);
+  expect(resultOf(await save('tsconfig.json', '{ "extends": "./config/paths" }'))).toEqual({ n: 7 });
   expect(resultOf(await save('config/paths.json', aliasTo('second')))).toEqual({ n: 12 });
 });
 

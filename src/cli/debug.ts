@@ -67,6 +67,6 @@ export async function run(
   const address = `http://localhost:${port}${pagePath}`;
   console.log(`\nDebug ${path} at: ${address}\nSave a file to run it again. Stop with Ctrl-C.`);
   // Other users of this computer can read the browser's command line, so that must not have the token.
-  if (values.open === true) openInBrowser(`http://localhost:${port}${singleUsePath()}`);
+  if (values.open === true) void openInBrowser(`http://localhost:${port}${singleUsePath()}`);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());
 }

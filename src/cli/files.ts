@@ -1,6 +1,6 @@
 // File input for the command line. Turns system errors into readable messages.
 import { createReadStream } from 'node:fs';
-import { concatBytes } from '../base/bytes';
+import { getStreamAsArrayBuffer, MaxBufferError } from 'get-stream';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { decodeText } from '../base/text/decode-text';
 import { type JsonText, parseJsonFile } from '../base/text/json-text';
@@ -28,18 +28,13 @@ export const parseJsonInput = (text: string, name: string): JsonText =>
 
 /** Throws LabError `no-file` if the file is unreadable or too large. */
 export async function readBytes(path: string): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  let size = 0;
   try {
-    for await (const part of createReadStream(path) as AsyncIterable<Uint8Array>) {
-      size += part.length;
-      if (size > MAX_INPUT_MIB * 1024 * 1024) throw new Error(`it has more than ${MAX_INPUT_MIB} MiB`);
-      parts.push(part);
-    }
+    return new Uint8Array(await getStreamAsArrayBuffer(createReadStream(path), { maxBuffer: MAX_INPUT_MIB * 2 ** 20 }));
   } catch (thrown) {
-    throw new LabError('no-file', `${path} cannot be read: ${fileErrorReason(thrown, 'file')}.`, { cause: thrown });
+    const reason =
+      thrown instanceof MaxBufferError ? `it has more than ${MAX_INPUT_MIB} MiB` : fileErrorReason(thrown, 'file');
+    throw new LabError('no-file', `${path} cannot be read: ${reason}.`, { cause: thrown });
   }
-  return concatBytes(parts);
 }
 
 const REASONS: Readonly<Record<string, string>> = {

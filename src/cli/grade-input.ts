@@ -3,6 +3,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { escapePath, glob } from 'tinyglobby';
 import { LabError } from '../base/lab-error';
 import type { FileEntry } from '../base/zip-entries';
 import {
@@ -12,33 +13,42 @@ import {
   downloadTooLargeError,
   MAX_FILES,
 } from '../interop/gradebook/collect-files';
-import { readBytes } from './files';
+import { fileErrorReason, readBytes } from './files';
 
-/** Searches folders recursively, without following symbolic links to folders. */
 export async function readUploads(
-  paths: readonly string[],
+  patterns: readonly string[],
   options: CollectOptions,
 ): Promise<readonly CollectedFile[]> {
-  const entries: FileEntry[] = [];
-  const addPath = async (path: string, mayDescend: boolean): Promise<void> => {
-    if (entries.length >= MAX_FILES) throw downloadTooLargeError();
-    // If `readdir` or `stat` fails, treat the path as a file; `readBytes` then reports the cause.
-    const children = mayDescend ? await readdir(path, { withFileTypes: true }).catch(() => undefined) : undefined;
-    if (children === undefined) {
-      const found = await stat(path).catch(() => undefined);
-      entries.push({
-        path,
-        sizeBytes: found?.size ?? 0,
-        read: () => (found?.isFile() ? readFile(path) : readBytes(path)),
-        readStart: () => buffer(createReadStream(path, { end: 3 })),
-      });
-      return;
-    }
-    for (const child of children.sort((a, b) => (a.name < b.name ? -1 : 1)))
-      await addPath(join(path, child.name), child.isDirectory());
+  const named = (await Promise.all(patterns.map(expandWildcards))).flat();
+  const paths = (await Promise.all(named.map(filesAt))).flat();
+  if (paths.length > MAX_FILES) throw downloadTooLargeError();
+
+  return collectFiles(await Promise.all(paths.map(entryAt)), options);
+}
+
+/**
+ * Searches a folder recursively, without following symbolic links to folders. A glob would silently leave out a broken
+ * link or an unreadable folder, and with it a student's work.
+ */
+async function filesAt(path: string): Promise<readonly string[]> {
+  const found = await stat(path).catch(() => undefined);
+  if (!found?.isDirectory()) return [path];
+
+  const entries = await readdir(path, { recursive: true, withFileTypes: true }).catch((thrown) => {
+    throw new LabError('no-file', `${thrown.path} cannot be read: ${fileErrorReason(thrown, 'folder')}.`);
+  });
+  return entries.flatMap((entry) => (entry.isDirectory() ? [] : join(entry.parentPath, entry.name))).sort();
+}
+
+/** If `stat` fails, `readBytes` reports the cause. */
+async function entryAt(path: string): Promise<FileEntry> {
+  const found = await stat(path).catch(() => undefined);
+  return {
+    path,
+    sizeBytes: found?.size ?? 0,
+    read: () => (found?.isFile() ? readFile(path) : readBytes(path)),
+    readStart: () => buffer(createReadStream(path, { end: 3 })),
   };
-  for (const pattern of paths) for (const path of await expandWildcards(pattern)) await addPath(path, true);
-  return collectFiles(entries, options);
 }
 
 /** Expands `*` and `?` in a file's name, which Windows' shells leave to the program. No match gives the pattern itself. */
@@ -49,8 +59,8 @@ async function expandWildcards(path: string): Promise<readonly string[]> {
   if (/[*?]/.test(folder) && !existsSync(folder))
     throw new LabError('usage', `${path}: * and ? work only in a file’s name. Name the folder that has all the files.`);
 
-  const escaped = basename(path).replace(/[.+^${}()|[\]\\]/g, '\\$&');
-  const pattern = new RegExp(`^${escaped.replaceAll('?', '.').replace(/\*+/g, '.*')}$`, 'i');
-  const names = (await readdir(folder).catch(() => [])).filter((name) => pattern.test(name)).sort();
-  return names.length === 0 ? [path] : names.map((name) => join(folder, name));
+  const pattern = basename(path).replace(/[^*?]+/g, escapePath);
+  const options = { cwd: folder, deep: 0, dot: true, onlyFiles: false, caseSensitiveMatch: false };
+  const names = await glob(pattern, { ...options, expandDirectories: false });
+  return names.length === 0 ? [path] : names.sort().map((name) => join(folder, name));
 }

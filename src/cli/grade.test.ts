@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { utf8 } from '../base/bytes';
@@ -8,6 +8,7 @@ import { fixturePath } from '../base/testing/fixtures';
 import { assignmentText } from '../course/assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../course/assignments/testing/simulated-students';
 import { readUploads } from './grade-input';
+import { commandFolder } from './testing/command-folder';
 import { subcommand } from './testing/subcommand';
 
 const run = subcommand('grade');
@@ -110,4 +111,18 @@ it('Gradescope hides the result of a problem with withheld answers until the gra
 
   const { tests } = JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'));
   expect([tests[0].visibility, tests[1].visibility]).toEqual([undefined, 'after_published']);
+});
+
+it('a folder is searched whole, a broken link is reported, and only * and ? are wildcards', async () => {
+  const { path } = commandFolder({ 'hw [1]/a/one.json': '', 'hw [1]/Two (1).JSON': '', 'hw [1]/two 1.json': '' });
+  symlinkSync(path('missing'), path('hw [1]/broken.json'));
+  symlinkSync(path('hw [1]'), path('hw [1]/a/loop'));
+  const namesOf = async (pattern: string) =>
+    (await readUploads([path(pattern)], {})).map((file) => relative(path('hw [1]'), file.path));
+
+  const all = ['Two (1).JSON', join('a', 'loop'), join('a', 'one.json'), 'broken.json', 'two 1.json'];
+  expect(await namesOf('hw [1]')).toEqual(all);
+  expect(await namesOf('hw [?]')).toEqual(all);
+  expect(await namesOf('hw [1]/two (*).json')).toEqual(['Two (1).JSON']);
+  expect(await namesOf('hw [1]/*.zip')).toEqual(['*.zip']);
 });

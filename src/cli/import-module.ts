@@ -3,60 +3,45 @@
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { tmpdir } from 'node:os';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { parseTsconfig } from 'get-tsconfig';
 import { thrownMessage } from '../base/lab-error';
 import { placeText } from './error-place';
-import { foldersAbove, nearestFile, readSettingsFile } from './project-files';
+import { nearestFile, readSettingsFile } from './project-files';
 import { tsxApiUrl } from './thread';
 
 interface Tsconfig {
-  readonly extends: string | readonly string[];
   readonly compilerOptions: { readonly paths?: object; readonly baseUrl?: string };
   readonly references: readonly { readonly path: string }[];
 }
 
 const readTsconfig = readSettingsFile<Tsconfig>;
-const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/** Also reports the paths that it tries in vain, because the file may appear there. */
-function findExtended(name: string, from: string, onFile: (file: string) => void): string | undefined {
-  const isPath = name.startsWith('.') || isAbsolute(name);
-  const stems = isPath
-    ? [resolve(from, '..', name)]
-    : foldersAbove(dirname(from)).map((folder) => join(folder, 'node_modules', name));
-
-  for (const file of stems.flatMap((stem) => [stem, `${stem}.json`, join(stem, 'tsconfig.json')])) {
-    if (file.endsWith('.json')) onFile(file);
-    if (isFile(file)) return file;
+/** Reports the files that `tsconfig` extends, and the paths that were tried in vain, because a file may appear there. */
+function reportExtendedFiles(tsconfig: string, onFile: (file: string) => void): void {
+  // The library has no list of these files, but its cache has an entry for each call of the file system.
+  const calls = new Map<string, string>();
+  try {
+    parseTsconfig(tsconfig, calls);
+  } catch {
+    // tsx reads the file with the same library, and its error becomes a warning.
   }
-  return undefined;
+
+  for (const [call, result] of calls) {
+    const [, path] = /^existsSync:(.+)/s.exec(call) ?? /^readFileSync:(.+):utf8$/s.exec(call) ?? [];
+    if (path !== undefined && (!result || path.endsWith('.json'))) onFile(path);
+  }
 }
 
-/** Returns the files whose settings apply, in the order in which they override each other. */
-function tsconfigChain(file: string, onFile: (file: string) => void, seen: readonly string[] = []): readonly string[] {
-  if (seen.includes(file) || !isFile(file)) return [];
-
-  const names = [readTsconfig(file).extends].flat().filter((name) => typeof name === 'string');
-  const extended = names.flatMap((name) => findExtended(name, file, onFile) ?? []);
-  return [...extended.flatMap((one) => tsconfigChain(one, onFile, [...seen, file])), file];
-}
-
-/** Writes the settings of these files into one temporary file that extends nothing. */
-function writeFlatTsconfig(chain: readonly string[], root: string): string {
-  let compilerOptions = {};
-  let baseUrl: string | undefined;
-  let pathsFolder: string | undefined;
-  for (const file of chain) {
-    const own = readTsconfig(file).compilerOptions ?? {};
-    compilerOptions = { ...compilerOptions, ...own };
-    if (own.baseUrl !== undefined) baseUrl = resolve(file, '..', own.baseUrl);
-    if (own.paths !== undefined) pathsFolder = dirname(file);
-  }
+/** Writes a temporary copy of the file's own settings, which extends nothing. */
+function writeOwnSettings(tsconfig: string): string {
+  const own = existsSync(tsconfig) ? readTsconfig(tsconfig).compilerOptions : undefined;
+  const folder = dirname(tsconfig);
+  const compilerOptions = { ...own, baseUrl: (own?.baseUrl ?? own?.paths) && resolve(folder, own?.baseUrl ?? '.') };
 
   const file = join(mkdtempSync(join(tmpdir(), 'ringside-')), 'tsconfig.json');
-  const settings = { compilerOptions: { ...compilerOptions, baseUrl: baseUrl ?? pathsFolder }, include: [root] };
-  writeFileSync(file, JSON.stringify(settings));
+  writeFileSync(file, JSON.stringify({ compilerOptions, include: [folder] }));
   return file;
 }
 
@@ -100,16 +85,18 @@ export async function importModule(
   onWarning: (message: string) => void,
 ): Promise<object> {
   const found = findTsconfig(dirname(file), onFile);
-  if (found !== undefined) onFile(found);
-  const chain = found === undefined ? [] : tsconfigChain(found, onFile);
+  if (found !== undefined) {
+    onFile(found);
+    reportExtendedFiles(found, onFile);
+  }
 
   let substitute: string | undefined;
   try {
     registerCommonJsLoader(found);
   } catch (thrown) {
     const name = placeText({ file: found ?? 'tsconfig.json', line: undefined });
-    onWarning(`${name} cannot be read in full, so some of its settings are ignored: ${thrownMessage(thrown)}`);
-    substitute = writeFlatTsconfig(chain, dirname(found ?? file));
+    onWarning(`${name} cannot be read in full, so the settings that it extends are ignored: ${thrownMessage(thrown)}`);
+    substitute = writeOwnSettings(found ?? resolve(file, '..', 'tsconfig.json'));
     registerCommonJsLoader(substitute);
   }
 

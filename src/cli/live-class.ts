@@ -44,7 +44,7 @@ export async function run(values: OptionsOf<typeof classCommand>, as: string): P
   if (students.length > 1)
     console.log(`If phones cannot reach it, add --url with another address: ${students.slice(1).join(' ')}`);
   console.log('Stop it with Ctrl-C.');
-  if (values.open === true) openInBrowser(link);
+  if (values.open === true) void openInBrowser(link);
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit());
 }
 

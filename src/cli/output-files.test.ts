@@ -26,7 +26,7 @@ const FILES = {
 };
 const GRADE = './work --assignment ./assignment.json';
 const LAB_OPTIONS =
-  'save lesson keys-csv keys-json save-csv save-csv decimal-comma-csv perfetto shiviz jepsen knossos elle otlp'.split(' ');
+  'save lesson keys-csv keys-json save-csv decimal-comma-csv perfetto shiviz jepsen knossos elle otlp'.split(' ');
 const OUTPUTS = [
   ...LAB_OPTIONS.map((option) => [`./script.json --${option}`, lab] as const),
   ['./script.json --vary w=1,2 --save-csv', lab],

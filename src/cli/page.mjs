@@ -1,6 +1,5 @@
 // Serves the built page and prints its URL, for `npm start` and the installed command. This is plain JavaScript because
 // `npm start` runs it before anything is compiled.
-import { spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
 
 export const DEFAULT_PORT = 4173;
@@ -38,20 +37,15 @@ export async function servePage(folder, options) {
   const address = `http://localhost:${port}/`;
   console.log(`\nRingside is ready: ${address}\nStop it with Ctrl-C.`);
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, close);
-  if (options.open) openInBrowser(address);
+  if (options.open) void openInBrowser(address);
 }
 
-/** @param {string} address */
-export function openInBrowser(address) {
-  const [command = '', ...words] =
-    process.platform === 'darwin'
-      ? ['open']
-      : process.platform === 'win32'
-        ? ['rundll32', 'url.dll,FileProtocolHandler']
-        : ['xdg-open'];
+/**
+ * Prints a note if that fails.
+ * @param {string} address
+ */
+export async function openInBrowser(address) {
   const onFailure = () => console.log('No browser could be opened: open the address yourself.');
-  const opener = spawn(command, [...words, address], { stdio: 'ignore', detached: true });
-  opener.on('error', onFailure);
-  opener.on('exit', (code) => code !== 0 && onFailure());
-  opener.unref();
+  const { default: open } = await import('open');
+  await open(address).then((opener) => opener.on('exit', (code) => code !== 0 && onFailure()), onFailure);
 }
