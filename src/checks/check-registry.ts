@@ -291,8 +291,8 @@ function explainedVerdict(definition: CheckDefinition, run: Run): ExplainedVerdi
   });
 
   if (run.untracedReason !== undefined && !definition.withoutRequests) {
-    const sentence = `undecided: ${reasonText(run.untracedReason)}`;
-    const violations: Violation[] = [{ at: labTime(0), sentence, undecided: true }];
+    const message = `undecided: ${reasonText(run.untracedReason)}`;
+    const violations: Violation[] = [{ at: labTime(0), message, undecided: true }];
     return excused({ examined: [], violations }, [{ reason: run.untracedReason }]);
   }
 

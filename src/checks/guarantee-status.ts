@@ -178,7 +178,7 @@ const momentOf = (record: RequestRecord): Violation => ({
   at: record.at,
   node: nodeOf(record.via),
   key: record.key,
-  sentence: `${record.op ?? 'request'} ${record.request} got no response, because ${obstacleText(record)}`,
+  message: `${record.op ?? 'request'} ${record.request} got no response, because ${obstacleText(record)}`,
 });
 
 function stateOfViolations(violations: readonly Violation[]): GuaranteeState['state'] {
@@ -219,7 +219,7 @@ function supportingEvents(events: readonly LabEvent[], supports: GuaranteeDefini
     const event = events[i];
     if (event === undefined || !supports(event)) continue;
     const node = nodeOf(event.node);
-    proof.push({ at: event.at, node, key: 'key' in event ? event.key : undefined, sentence: describeEvent(event) });
+    proof.push({ at: event.at, node, key: 'key' in event ? event.key : undefined, message: describeEvent(event) });
   }
   return proof;
 }

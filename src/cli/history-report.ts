@@ -75,7 +75,7 @@ export async function printHistoryReport(
   const report = {
     valid,
     linearizable,
-    sentence: message,
+    message,
     format: file.format,
     notes,
     ...totals,

@@ -78,7 +78,7 @@ it('`lab --json` prints a history’s verdict and counterexample as one JSON doc
   const report = JSON.parse((await runLab('history.json', '--json')).output);
   expect(report).toMatchObject({
     linearizable: false,
-    sentence: expect.stringContaining('read 1'),
+    message: expect.stringContaining('read 1'),
     events: 6,
     hosts: ['0', '1'],
   });

@@ -45,7 +45,7 @@ async function run(
   await play(lab);
   const hash = await lab.traceHash();
   const violations = failedVerdicts(checkRun(lab.events())).flatMap((verdict) =>
-    verdict.violations.map(({ sentence }) => sentence),
+    verdict.violations.map(({ message }) => message),
   );
   const trace = lab.events().map((event) => JSON.stringify(event));
   await lab.close();

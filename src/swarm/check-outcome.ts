@@ -83,7 +83,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
 
 const failuresIn = (verdicts: readonly Verdict[]): Finding[] =>
   verdicts.flatMap(({ check, violations }) =>
-    violations.flatMap(({ at, sentence, undecided }) => (undecided ? [] : newFinding(check, at, sentence))),
+    violations.flatMap(({ at, message, undecided }) => (undecided ? [] : newFinding(check, at, message))),
   );
 
 /** The page and Compare check only the events that `affectsGuarantees` selects, and must agree with `--check`. */

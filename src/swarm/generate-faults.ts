@@ -168,7 +168,7 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
     const node = randomNode(scene);
     return [
       { at: from, node, disk: { kind: 'Full' } },
-      { at: to, node, disk: { kind: 'Mend' } },
+      { at: to, node, disk: { kind: 'ClearFaults' } },
       stepAt(to, { kind: 'Start', node }),
     ];
   },
@@ -253,7 +253,11 @@ function fillDisks({ scene, from, to }: Episode): PlanStep[] {
       ...(isWiped ? [stepAt(since, { kind: 'Kill', node }), stepAt(since, { kind: 'Wipe', node })] : []),
       ...(isWiped || random.chance(0.7) ? killAndStart(node, since, since) : []),
       ...(random.chance(0.3) ? killAndStart(node, again, again + random.integer(0, 20_000)) : []),
-      { at: isAlone ? Math.max(until, healed + 2000 * settings.suspectAfterMs) : until, node, disk: { kind: 'Mend' } },
+      {
+        at: isAlone ? Math.max(until, healed + 2000 * settings.suspectAfterMs) : until,
+        node,
+        disk: { kind: 'ClearFaults' },
+      },
     ];
   });
 }

@@ -52,7 +52,7 @@ const node = z.string().transform(nodeId);
 const share = z.number().min(0).max(1);
 
 const disk = z.discriminatedUnion('kind', [
-  exactObject('field', { kind: z.enum(['FailCommit', 'FailRead', 'Disconnect', 'RefuseOpen', 'Full', 'Mend']) }),
+  exactObject('field', { kind: z.enum(['FailCommit', 'FailRead', 'Disconnect', 'RefuseOpen', 'Full', 'ClearFaults']) }),
   exactObject('field', { kind: z.literal('TearCommit'), share }),
   exactObject('field', { kind: z.literal('NearlyFull'), bytes: z.int().min(0) }),
   exactObject('field', {

@@ -152,7 +152,7 @@ class PlanRun implements PlanOutcome {
     const { disk } = this.settings;
     const ids = this.#ring.hosts;
     const links = ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : [{ from, to }])));
-    for (const faulty of this.#disks.values()) faulty.inject({ kind: 'Mend' });
+    for (const faulty of this.#disks.values()) faulty.inject({ kind: 'ClearFaults' });
     this.#apply([
       { kind: 'Heal', links },
       ...linkResetCommands(this.settings, links, this.#ring.datacenters),

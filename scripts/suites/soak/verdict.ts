@@ -16,7 +16,7 @@ export function guaranteeFailures(events: readonly LabEvent[], guarantees: reado
   const unexpected = guarantees.filter(({ state }) => UNEXPECTED_STATES.includes(state));
 
   return [
-    ...violated.map(({ check, violations }) => `${check}: ${violations[0]?.sentence}`),
+    ...violated.map(({ check, violations }) => `${check}: ${violations[0]?.message}`),
     ...unexpected.map(({ name, state, because }) => `${name}: ${because ?? state}`),
   ];
 }

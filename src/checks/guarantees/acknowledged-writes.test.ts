@@ -53,7 +53,7 @@ describe('checkAcknowledgedWritesPresent', () => {
   it('catches a home replica that never received the write', () => {
     const verdict = violationsIn(written('n2'), checkAcknowledgedWritesPresent);
     expect(verdict).toMatchObject([{ at: 2000, node: 'n3', key: 'k' }]);
-    expect(verdict.map(({ sentence }) => sentence)).toEqual([
+    expect(verdict.map(({ message }) => message)).toEqual([
       'put r1 of k (n1:1) was acknowledged, but n3 holds neither that write nor a version that supersedes it: it holds nothing',
     ]);
   });
@@ -66,7 +66,7 @@ describe('checkAcknowledgedWritesPresent', () => {
   it('catches a lost update: replicas dropped a concurrent write although their clocks cover it', () => {
     const verdict = violationsIn(twoBlind([sibling('n2:1', 'b')]), checkAcknowledgedWritesPresent);
     expect(verdict.map((violation) => violation.node)).toEqual(['n1', 'n2', 'n3']);
-    expect(verdict.map(({ sentence }) => sentence)[0]).toContain('put r1 of k (n1:1) was acknowledged');
+    expect(verdict.map(({ message }) => message)[0]).toContain('put r1 of k (n1:1) was acknowledged');
   });
 
   it('catches an acknowledged write that created no version, and ignores unacknowledged writes', () => {
@@ -121,7 +121,7 @@ describe('checkAcknowledgedWritesKept', () => {
         at: 2000,
         key: 'k',
         request: 'r1',
-        sentence: 'put r1 of k (n1:1) was acknowledged, but no member’s disk has it any more',
+        message: 'put r1 of k (n1:1) was acknowledged, but no member’s disk has it any more',
       },
     ]);
   });

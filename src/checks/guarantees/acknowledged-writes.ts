@@ -35,7 +35,7 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
         at,
         key,
         request,
-        sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no member’s disk has it any more`,
+        message: `${op} ${request} of ${key} (${ids}) was acknowledged, but no member’s disk has it any more`,
         ...unnoticedIfRepeated(history, request, isKept),
       },
     ];
@@ -137,13 +137,13 @@ function missingWriteViolations(
   const missing = [...has].filter(([, hasDot]) => !versions.some(({ dot }) => hasDot(dot)));
   const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
   return missing.map(([node, hasDot]) => {
-    const sentence = `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
-    return { at, node, key, request, sentence, ...unnoticedIfRepeated(history, request, hasDot) };
+    const message = `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
+    return { at, node, key, request, message, ...unnoticedIfRepeated(history, request, hasDot) };
   });
 }
 
 const missingVersionViolation = ({ request, op, key, at }: ResponseEvent): Violation => ({
   at,
   key,
-  sentence: `${op} ${request} of ${key} was acknowledged, but no version was ever created for it`,
+  message: `${op} ${request} of ${key} was acknowledged, but no version was ever created for it`,
 });

@@ -66,7 +66,7 @@ function violationOf({ received, answered, cause, quorum = [] }: FailedRequest, 
     node: nodeOf(node),
     key,
     request,
-    sentence: `${isRetried ? 'an attempt of ' : ''}${op} ${request} of ${key} via ${node} ${outcome}`,
+    message: `${isRetried ? 'an attempt of ' : ''}${op} ${request} of ${key} via ${node} ${outcome}`,
     ...exemptionFields(cause === 'unexplained' ? undefined : { kind: 'request-excused', request, cause }),
   };
 }

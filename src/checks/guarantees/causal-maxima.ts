@@ -50,8 +50,8 @@ export function checkCausalMaxima({ events, histories, settings }: Run): CheckRe
       const id = JSON.stringify([history.key, what, dot]);
       if (reported.has(id)) continue;
       reported.add(id);
-      const sentence = `${observed.subject} of ${history.key} ${what}`;
-      violations.push({ at: event.at, node: nodeOf(event.node), key: history.key, sentence });
+      const message = `${observed.subject} of ${history.key} ${what}`;
+      violations.push({ at: event.at, node: nodeOf(event.node), key: history.key, message });
     }
   }
   return { examined, violations };

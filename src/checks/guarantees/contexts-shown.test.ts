@@ -43,7 +43,7 @@ describe('checkContextsShown', () => {
         at: 8000,
         node: 'n1',
         key: 'k',
-        sentence: 'the context that put r2 of k returned covers n1:1, which that response does not show',
+        message: 'the context that put r2 of k returned covers n1:1, which that response does not show',
       },
     ]);
   });

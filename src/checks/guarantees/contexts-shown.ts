@@ -24,8 +24,8 @@ export function checkContextsShown({ events, histories, settings }: Run): CheckR
     if (violating.length === 0) continue;
     const { at, node, key, op, request } = event;
     const ids = violating.map(({ dot }) => versionId(dot)).join(', ');
-    const sentence = `the context that ${op} ${request} of ${key} returned covers ${ids}, which that response does not show`;
-    violations.push({ at, node: nodeOf(node), key, sentence });
+    const message = `the context that ${op} ${request} of ${key} returned covers ${ids}, which that response does not show`;
+    violations.push({ at, node: nodeOf(node), key, message });
   }
   return { examined, violations };
 }

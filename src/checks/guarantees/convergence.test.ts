@@ -47,7 +47,7 @@ describe('checkConvergence', () => {
 
   it('catches a home replica that lacks the key, has another clock, or has another value for the same dot', () => {
     const lagging = violationsIn(written('n2'), checkConvergence);
-    expect(lagging.map(({ sentence }) => sentence)).toEqual([
+    expect(lagging.map(({ message }) => message)).toEqual([
       'the home replicas of k differ: n1 holds n1:1, clock [n1:1]; n2 holds n1:1, clock [n1:1]; n3 holds nothing',
     ]);
     const knowsLess = written('n2 n3').by('n3', stored('k', 'n1:1 n2:1', [sibling('n1:1', 'a')]));

@@ -26,8 +26,8 @@ export function checkConvergence(run: Run): CheckResult {
     if (held.length > 0) examined.push({ at, key });
     const differences = divergenceViolations(history, known, at, run.settings.consistency === 'cp');
     if (differences.length > 0 || unread.length === 0) return differences;
-    const sentence = `undecided: ${unread.join(', ')} has not run since the reload, so its replica of ${key} is unknown`;
-    return [{ at, key, sentence, undecided: true }];
+    const message = `undecided: ${unread.join(', ')} has not run since the reload, so its replica of ${key} is unknown`;
+    return [{ at, key, message, undecided: true }];
   });
   return { examined, violations };
 }
@@ -59,5 +59,5 @@ function divergenceViolations(
   const contents = new Set(homeReplicas.map((node) => contentOf(history.held(node))));
   if (contents.size <= 1) return [];
   const each = homeReplicas.map((node) => `${node} holds ${describeReplica(history.held(node))}`).join('; ');
-  return [{ at, key, sentence: `the home replicas of ${key} differ: ${each}` }];
+  return [{ at, key, message: `the home replicas of ${key} differ: ${each}` }];
 }

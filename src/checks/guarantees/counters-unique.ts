@@ -16,8 +16,8 @@ export function checkCountersUnique({ events }: Run): CheckResult {
       requestByDot.set(id, request);
       return [];
     }
-    const sentence = `${node} created ${versionId(dot)} of ${key} for ${request}, but had created it for ${earlier} before`;
-    return [{ at, node: nodeOf(node), key, sentence }];
+    const message = `${node} created ${versionId(dot)} of ${key} for ${request}, but had created it for ${earlier} before`;
+    return [{ at, node: nodeOf(node), key, message }];
   });
   return { examined, violations };
 }

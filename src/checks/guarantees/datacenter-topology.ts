@@ -32,8 +32,8 @@ export function checkDatacenterTopology(run: Run): CheckResult {
     if (event.kind === 'RequestReceived' && event.quorum?.w === 'local_quorum') localWrites.add(event.request);
     const { at, node } = event;
     if (node === 'lab') return [];
-    const sentence = topologyProblemOf(event);
-    return sentence === undefined ? [] : [{ at, node, sentence }];
+    const message = topologyProblemOf(event);
+    return message === undefined ? [] : [{ at, node, message }];
   });
   return { examined: run.events.filter(({ kind }) => kind === 'CoordinationStarted'), violations };
 }

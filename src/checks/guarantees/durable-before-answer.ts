@@ -121,7 +121,7 @@ function checkAcknowledgement(
   );
   if (durable) return [];
   const ids = dots.map(versionId).join(' or ');
-  return [{ at, node, key, sentence: `${node} acknowledged ${request} of ${key} to ${to} before it held ${ids}` }];
+  return [{ at, node, key, message: `${node} acknowledged ${request} of ${key} to ${to} before it held ${ids}` }];
 }
 
 function checkHintDeletion(
@@ -141,6 +141,6 @@ function checkHintDeletion(
     at,
     node,
     key,
-    sentence: `${node} deleted its hint of ${key} for ${owner}, although ${owner} never stored ${versionId(dot)}`,
+    message: `${node} deleted its hint of ${key} for ${owner}, although ${owner} never stored ${versionId(dot)}`,
   }));
 }

@@ -146,8 +146,8 @@ describe('checkGossipSanity (rules 22–24)', () => {
       fourStartedNodes().by('n3', { kind: 'SuspicionRefuted', incarnation: 1, heardFrom: node('n1') }),
       'n3 refuted a suspicion with incarnation 1, but already had incarnation 1',
     ],
-  ])('catches %s', (_what, trace, sentence) => {
-    expect(violationMessages(trace, checkGossipSanity)[0]).toContain(sentence);
+  ])('catches %s', (_what, trace, message) => {
+    expect(violationMessages(trace, checkGossipSanity)[0]).toContain(message);
   });
 
   it('catches a confirmation sent by a node that considered itself isolated', () => {
@@ -169,7 +169,7 @@ describe('checkGossipSanity (rules 22–24)', () => {
       .by('n1', { kind: 'MessageDelivered', id: msg('m1'), from: node('n2'), type: 'AnswerSuspicion' })
       .by('n1', confirmed('n2', 1));
     expect(violationsIn(trace, checkGossipSanity)).toEqual([
-      { at: 4000, node: 'n1', sentence: 'n2 confirmed to n1 that n3 is silent, but considered itself isolated' },
+      { at: 4000, node: 'n1', message: 'n2 confirmed to n1 that n3 is silent, but considered itself isolated' },
     ]);
   });
 });

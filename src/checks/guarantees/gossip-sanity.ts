@@ -39,7 +39,7 @@ export function checkGossipSanity({ events, olderThanTrace }: Run): CheckResult 
   const violations = events.flatMap((event) => {
     const wrong = event.node === 'lab' ? checkStartIncarnation(state, event) : checkEvent(state, event.node, event);
     state.views.apply(event);
-    return wrong.map((sentence) => ({ at: event.at, node: nodeOf(event.node), sentence }));
+    return wrong.map((message) => ({ at: event.at, node: nodeOf(event.node), message }));
   });
   return { examined: events.filter(({ kind }) => EXAMINED_KINDS.has(kind)), violations };
 }

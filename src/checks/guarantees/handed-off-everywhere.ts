@@ -30,9 +30,7 @@ function incompleteHandoffViolations(event: HandOff, sender: NodeId, owners: Own
     const missing = given.filter((sibling) => !owners.hasVersion(owner, sender, key, sibling));
     if (missing.length === 0) return [];
     const what = missing.map(({ dot }) => versionId(dot)).join(', ');
-    return [
-      { at, node: sender, key, sentence: `${sender} deleted ${key} (${what}) although ${owner} did not have it` },
-    ];
+    return [{ at, node: sender, key, message: `${sender} deleted ${key} (${what}) although ${owner} did not have it` }];
   });
 }
 

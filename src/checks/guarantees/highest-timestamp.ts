@@ -40,6 +40,6 @@ export function checkHighestTimestamp(run: Run): CheckResult {
       winner === undefined
         ? 'no member’s disk has it or a write with a higher timestamp'
         : `it is gone, and the higher timestamp of ${versionId(winner.dot)} had been purged before it was written`;
-    return [{ at, key, request, sentence: `${op} ${request} of ${key} was acknowledged, but ${problem}` }];
+    return [{ at, key, request, message: `${op} ${request} of ${key} was acknowledged, but ${problem}` }];
   });
 }

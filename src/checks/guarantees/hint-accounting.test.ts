@@ -54,7 +54,7 @@ describe('checkHintAccounting', () => {
 
   it('catches an undelivered hint in a healed cluster', () => {
     const verdict = violationsIn(opened().at(4).by('n3', kept), checkHintAccounting);
-    expect(verdict).toEqual([{ at: 4000, node: 'n3', key: 'k', sentence: 'n3 still keeps a hint of k for n1' }]);
+    expect(verdict).toEqual([{ at: 4000, node: 'n3', key: 'k', message: 'n3 still keeps a hint of k for n1' }]);
   });
 
   it('catches a node that deletes or sends a hint that it does not hold, or loses a hint in a restart', () => {

@@ -36,7 +36,7 @@ export function checkHintAccounting({ events, settings, unsettled, unsettledKeys
     ({ holder, key }) => isRunning.get(holder) !== false && (unsettled ?? unsettledKeys.get(key)) === undefined,
   );
   for (const { holder, owner, key, since } of left)
-    violations.push({ at: since, node: holder, key, sentence: `${holder} still keeps a hint of ${key} for ${owner}` });
+    violations.push({ at: since, node: holder, key, message: `${holder} still keeps a hint of ${key} for ${owner}` });
   return { examined: events.filter(({ kind }) => kind === 'HintStored' || kind === 'HintSent'), violations };
 }
 
@@ -116,8 +116,8 @@ function checkExpiry({ kept, maxAgeMs }: Ledger, event: EventOf<'HintExpired'>, 
 function checkRejection(event: EventOf<'HintRefused'>, node: NodeId): readonly Violation[] {
   const { owner, key, because, held, limit } = event;
   if (because !== 'full' || held >= limit) return [];
-  const sentence = `${node} rejected a hint of ${key} for ${owner} while holding ${held} of at most ${limit} hints`;
-  return [hintViolation(event, node, sentence)];
+  const message = `${node} rejected a hint of ${key} for ${owner} while holding ${held} of at most ${limit} hints`;
+  return [hintViolation(event, node, message)];
 }
 
 const hintId = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
@@ -129,11 +129,11 @@ const missingHintViolation = (
 ): Violation =>
   hintViolation(event, node, `${node} ${did} a hint of ${event.key} for ${event.owner} that it did not hold`);
 
-const hintViolation = (event: LabEvent & { readonly key: string }, node: NodeId, sentence: string): Violation => ({
+const hintViolation = (event: LabEvent & { readonly key: string }, node: NodeId, message: string): Violation => ({
   at: event.at,
   node,
   key: event.key,
-  sentence,
+  message,
 });
 
 // Registers hints that predate the trace, and reports traced hints that were not recovered.
@@ -154,6 +154,6 @@ function onHintsRecovered(
     at: event.at,
     node,
     key,
-    sentence: `${node} restarted without its hint of ${key} for ${owner}`,
+    message: `${node} restarted without its hint of ${key} for ${owner}`,
   }));
 }

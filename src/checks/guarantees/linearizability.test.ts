@@ -72,7 +72,7 @@ describe('a register’s history is not linearizable', () => {
     ],
   ])('when %s', (_what, history, blocked) => {
     expect(outcomeOf(history)).toBe('not-linearizable');
-    expect(checkKeyHistory('k', history)?.sentence).toContain(`${blocked}: no order of the operations on k`);
+    expect(checkKeyHistory('k', history)?.message).toContain(`${blocked}: no order of the operations on k`);
   });
 
   it('when gets are stale, and the violation is reported at the time of the first stale response', () => {
@@ -89,7 +89,7 @@ describe('a register’s history is not linearizable', () => {
   it('when a get returns siblings', () => {
     const history = [operation('put a', 1), operation('put b', 2), operation('get a b', 3, 4)];
     expect(outcomeOf(history)).toBe('not-linearizable');
-    expect(checkKeyHistory('k', history)?.sentence).toContain(
+    expect(checkKeyHistory('k', history)?.message).toContain(
       'these are siblings, and a register holds one value at a time',
     );
   });
@@ -120,7 +120,7 @@ describe('the linearizability check of a trace', () => {
         at: 4500,
         node: node('n1'),
         key: 'bad',
-        sentence:
+        message:
           'get r4 of bad through n1, which returned “a”: no order of the operations on bad that respects real time gives this result',
       },
     ]);
@@ -128,7 +128,7 @@ describe('the linearizability check of a trace', () => {
 
   it('reports "undecided" if the trace starts after a reload, since earlier operations are missing', () => {
     expect(
-      checkLinearizability(runFromTrace(twoKeys(2))).violations.map(({ sentence }) => sentence.slice(0, 46)),
+      checkLinearizability(runFromTrace(twoKeys(2))).violations.map(({ message }) => message.slice(0, 46)),
     ).toEqual(['undecided: the trace begins after a reload, an', 'undecided: the trace begins after a reload, an']);
   });
 });

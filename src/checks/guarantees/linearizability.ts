@@ -131,7 +131,7 @@ export function checkKeyHistory(
 const undecided = (key: string, why: string): Violation => ({
   at: labTime(0),
   key,
-  sentence: `undecided: ${why}`,
+  message: `undecided: ${why}`,
   undecided: true,
 });
 
@@ -145,5 +145,5 @@ const violationAt = ({ key, node, returnedAt, label }: Operation, problem: strin
   at: labTime(returnedAt ?? 0),
   node,
   key,
-  sentence: `${label}: ${problem}`,
+  message: `${label}: ${problem}`,
 });

@@ -37,7 +37,7 @@ describe('checkMerkleAgreement', () => {
         node: 'n1',
         peer: 'n2',
         key: 'k',
-        sentence: 'n1 and n2 compared the roots of n1,n2,n3 and found them equal, but they differ in k',
+        message: 'n1 and n2 compared the roots of n1,n2,n3 and found them equal, but they differ in k',
       },
     ]);
   });

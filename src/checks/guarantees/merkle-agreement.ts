@@ -102,15 +102,13 @@ function checkRootComparison(
   keys: readonly string[],
   node: NodeId,
   { peer, range, nodes: [root] }: Comparison,
-): { readonly key?: string; readonly sentence: string } | undefined {
+): { readonly key?: string; readonly message: string } | undefined {
   const key = keys.find((one) => contentOf(replicas.replicaOn(node, one)) !== contentOf(replicas.replicaOn(peer, one)));
   const says = `${node} and ${peer} compared the roots of ${range}`;
   if (root?.mine !== root?.theirs) {
-    return key === undefined
-      ? { sentence: `${says} and found them different, but their data is identical` }
-      : undefined;
+    return key === undefined ? { message: `${says} and found them different, but their data is identical` } : undefined;
   }
-  return key === undefined ? undefined : { key, sentence: `${says} and found them equal, but they differ in ${key}` };
+  return key === undefined ? undefined : { key, message: `${says} and found them equal, but they differ in ${key}` };
 }
 
 /** Caches each replica's fingerprint, because the same replica is compared in many anti-entropy rounds. */

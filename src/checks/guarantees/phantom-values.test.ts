@@ -23,7 +23,7 @@ describe('checkPhantomValues', () => {
       checkPhantomValues,
     );
     expect(verdict).toEqual([
-      { at: 3000, node: 'n2', key: 'k', sentence: 'get r9 of k returned “z” (n1:1), which no request had put' },
+      { at: 3000, node: 'n2', key: 'k', message: 'get r9 of k returned “z” (n1:1), which no request had put' },
     ]);
     const otherKey = put(opened(), { request: 1, at: 'n1', key: 'other', text: 'a', dot: 'n1:1', clock: 'n1:1' }).by(
       'n1',

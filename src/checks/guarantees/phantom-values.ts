@@ -32,7 +32,7 @@ const phantomViolations = (response: ResponseEvent, written: ReadonlySet<string>
       at: response.at,
       node: nodeOf(response.node),
       key: response.key,
-      sentence: phantomMessage(response, sibling),
+      message: phantomMessage(response, sibling),
     }));
 
 const valueId = (key: string, digest: string | undefined): string => `${digest ?? ''} ${key}`;

@@ -129,5 +129,5 @@ const violationOf = ({ at, node, key, dot, request }: CreationEvent, what: strin
   at,
   node: nodeOf(node),
   key,
-  sentence: `${versionId(dot)} of ${key}, created for ${request}, ${what}`,
+  message: `${versionId(dot)} of ${key}, created for ${request}, ${what}`,
 });

@@ -129,8 +129,8 @@ function onVersionCreated(
   const tally = all.get(request);
   if (tally === undefined) return [];
   if (tally.answer?.outcome === 'failed') {
-    const sentence = `${versionId(dot)} of ${key} was created for ${request}, which was reported as failed with nothing stored`;
-    return [{ at, node: nodeOf(node), key, sentence }];
+    const message = `${versionId(dot)} of ${key} was created for ${request}, which was reported as failed with nothing stored`;
+    return [{ at, node: nodeOf(node), key, message }];
   }
   // A replica that already holds a newer register version counts as having stored this write.
   const owners = [...tally.primaries].filter((primary) => {
@@ -171,8 +171,8 @@ function checkResponse({ run, all, open }: CheckState, event: ResponseEvent): re
     checkPerRequestQuorum(run, tally, event);
   if (wrong === undefined) return [];
   const { at, node, key, op, request, outcome } = event;
-  const sentence = `${op} ${request} of ${key} returned ${outcome}, ${wrong}`;
-  return [{ at, node: nodeOf(node), key, sentence }];
+  const message = `${op} ${request} of ${key} returned ${outcome}, ${wrong}`;
+  return [{ at, node: nodeOf(node), key, message }];
 }
 
 function checkRead({ answeredFor }: RequestTally, { outcome, needed }: ResponseEvent): string | undefined {

@@ -61,7 +61,7 @@ describe('checkQuorumAccounting (rules 16, 17, 20)', () => {
         at: 6000,
         node: 'n1',
         key: 'k',
-        sentence: 'put r1 of k returned ok, but it was durable for only 1 of W=2 home replicas (n1)',
+        message: 'put r1 of k returned ok, but it was durable for only 1 of W=2 home replicas (n1)',
       },
     ]);
     const twice = written().by('n5', hintFor('n1')).by('n1', answered(1, 'k'));
@@ -164,7 +164,7 @@ describe('checkDurableBeforeResponse (rules 26, 34)', () => {
       .by('n2', acknowledge)
       .by('n2', stored('k', 'n1:1', [A]));
     expect(violationsIn(early, checkDurableBeforeResponse)).toEqual([
-      { at: 3000, node: 'n2', key: 'k', sentence: 'n2 acknowledged r1 of k to n1 before it held n1:1' },
+      { at: 3000, node: 'n2', key: 'k', message: 'n2 acknowledged r1 of k to n1 before it held n1:1' },
     ]);
     const wiped = written('n2')
       .by('lab', { kind: 'DiskWiped', subject: node('n2') })
@@ -261,7 +261,7 @@ describe('the session guarantee checks (rule 17)', () => {
         at: 5000,
         node: 'n1',
         key: 'k',
-        sentence: 'get r3 of k through n1 misses n1:1, which its client had already read or written in get r2',
+        message: 'get r3 of k through n1 misses n1:1, which its client had already read or written in get r2',
       },
     ]);
   });

@@ -43,7 +43,7 @@ describe('the checks on resurrected values (rule 28)', () => {
         node: node('n3'),
         key: 'k',
         request: 'r2',
-        sentence: 'n3 holds n1:1 of k (“a”), which r2 had deleted',
+        message: 'n3 holds n1:1 of k (“a”), which r2 had deleted',
       },
     ]);
   });

@@ -36,8 +36,8 @@ export function checkNoResurrection(run: Run): CheckResult {
         const deletion = sibling.value === undefined ? undefined : findCoveringDeletion(sibling, deletions);
         if (held === undefined || deletion === undefined) return [];
         if (exempt.has(versionKey(history.key, sibling.dot))) return [];
-        const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
-        const violation = { at: held.since, node, key: history.key, request: deletion.request, sentence };
+        const message = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
+        const violation = { at: held.since, node, key: history.key, request: deletion.request, message };
         const isPermitted = mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion);
         return [isPermitted ? { ...violation, ...exemptionFields(GRACE_ONLY_PURGE) } : violation];
       });
@@ -56,8 +56,8 @@ function permittedResurrections({ events }: Run): ReadonlyMap<string, Violation>
 
   for (const { at, key, dots } of findResurrections(events)) {
     for (const dot of dots) {
-      const sentence = `${versionId(dot)} of ${key} had been deleted, and came back`;
-      getOrInsert(permitted, versionKey(key, dot), () => ({ at, key, sentence, ...exemptionFields(GRACE_ONLY_PURGE) }));
+      const message = `${versionId(dot)} of ${key} had been deleted, and came back`;
+      getOrInsert(permitted, versionKey(key, dot), () => ({ at, key, message, ...exemptionFields(GRACE_ONLY_PURGE) }));
     }
   }
 

@@ -23,10 +23,10 @@ export function checkRingAgreement({ events, settings }: Run): CheckResult {
   };
   const reported = new Set<string>();
   const violations = examined.flatMap((ring) => {
-    const sentence = problemOf(ring);
-    if (sentence === undefined || reported.has(sentence)) return [];
-    reported.add(sentence);
-    return { at: ring.at, node: nodeOf(ring.node), sentence };
+    const message = problemOf(ring);
+    if (message === undefined || reported.has(message)) return [];
+    reported.add(message);
+    return { at: ring.at, node: nodeOf(ring.node), message };
   });
   return { examined, violations };
 }

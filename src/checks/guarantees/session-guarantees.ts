@@ -121,6 +121,6 @@ function staleReadViolations(
       at,
       node: node as NodeId,
       key,
-      sentence: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which its client had already read or written in ${by}`,
+      message: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which its client had already read or written in ${by}`,
     }));
 }

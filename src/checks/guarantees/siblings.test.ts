@@ -48,7 +48,7 @@ describe('checkCausalMaxima (rules 9–13)', () => {
         at: 4000,
         node: 'n3',
         key: 'k',
-        sentence: 'n3’s copy of k lacks n1:1, which its clock covers and no known version supersedes',
+        message: 'n3’s copy of k lacks n1:1, which its clock covers and no known version supersedes',
       },
     ]);
   });
@@ -198,7 +198,7 @@ describe('checkPutReplacesCovered (rules 9, 10)', () => {
       [
         'n1:2 of k, created for r3, lost n1:1, which its context does not cover',
         'n1:2 of k, created for r3, claims to replace n1:1, which was not stored or not covered by its context',
-      ].map((sentence) => ({ at: 3000, node: 'n1', key: 'k', sentence })),
+      ].map((message) => ({ at: 3000, node: 'n1', key: 'k', message })),
     );
   });
 

@@ -132,7 +132,7 @@ describe('the linearization search', () => {
     const reads = puts.map((_, i) => operation(`get v${i}`, 200, 201));
     const violation = checkKeyHistory('k', [...puts, ...reads], 20_000);
     expect(violation?.undecided).toBe(true);
-    expect(violation?.sentence).toContain('undecided: the 60 operations of k (0 of unknown outcome)');
+    expect(violation?.message).toContain('undecided: the 60 operations of k (0 of unknown outcome)');
   });
 });
 

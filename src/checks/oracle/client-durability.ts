@@ -69,8 +69,8 @@ export function checkClientDurability(run: Run): CheckResult {
       if (confirmed.has(request) || problem !== undefined) examined.push(subject);
       if (problem === undefined && permitted === undefined) continue;
 
-      const sentence = `${op} ${request} of ${key} was acknowledged, but get ${read.request} ${problem ?? permitted}`;
-      violations.push({ ...subject, sentence, ...(permitted && exemptionFields(GRACE_ONLY_PURGE)) });
+      const message = `${op} ${request} of ${key} was acknowledged, but get ${read.request} ${problem ?? permitted}`;
+      violations.push({ ...subject, message, ...(permitted && exemptionFields(GRACE_ONLY_PURGE)) });
     }
   }
   return { examined, violations };

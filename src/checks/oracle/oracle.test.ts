@@ -19,8 +19,8 @@ const withA = (settings: Partial<Settings> = {}) =>
 const deleted = (settings: Partial<Settings>) =>
   withA(settings).request(10, 'delete', { sends: 'n1:1', shows: [TOMBSTONE] });
 const lost = ({ trace }: ClientTrace) =>
-  violationsIn(trace, checkClientDurability).flatMap(({ sentence, exemption }) =>
-    exemption === undefined ? sentence : [],
+  violationsIn(trace, checkClientDurability).flatMap(({ message, exemption }) =>
+    exemption === undefined ? message : [],
   );
 const unordered = ({ trace }: ClientTrace) =>
   violationsIn(trace, checkLinearizability).filter(({ exemption }) => exemption === undefined);

@@ -18,7 +18,7 @@ export const violationsIn = ({ events }: TraceBuilder, check: Check): readonly V
   check(runFromTrace(events)).violations;
 
 export const violationMessages = (trace: TraceBuilder, check: Check): readonly string[] =>
-  violationsIn(trace, check).map(({ sentence }) => sentence);
+  violationsIn(trace, check).map(({ message }) => message);
 
 /** Builds a trace in which request r1 writes `a` to key `k` through n1, and the nodes in `holders` store it. */
 export const written = (holders: string, settings: Partial<Settings> = {}): TraceBuilder => {

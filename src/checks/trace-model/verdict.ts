@@ -21,9 +21,9 @@ export interface Subject {
 
 export interface Violation extends Subject {
   readonly node?: NodeId | undefined;
-  /** The message shown to the user. */
-  readonly sentence: string;
-  /** Set if the check was inconclusive. `sentence` gives the reason. */
+  /** Describes the violation to the user. */
+  readonly message: string;
+  /** Set if the check was inconclusive. `message` gives the reason. */
   readonly undecided?: true;
 }
 

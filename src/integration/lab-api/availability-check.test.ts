@@ -214,7 +214,7 @@ describe('the availability check (rule 46)', () => {
     const events = await traceOf({}, [get('n1'), step('runFor', 4000)]);
     const unanswered = events.filter(({ kind }) => kind !== 'RequestAnswered');
 
-    expect(verdictOn(unanswered)?.violations[0]?.sentence).toContain('got no response');
+    expect(verdictOn(unanswered)?.violations[0]?.message).toContain('got no response');
     expect(verdictOn(unanswered.filter(({ at }) => at < 1_000_000))?.ok).toBe(true);
   });
 });

@@ -116,7 +116,7 @@ describe('the guarantees', () => {
     });
     expect(kept?.moments[0]).toMatchObject({
       key: 'k',
-      sentence: expect.stringContaining('no member’s disk has it any more'),
+      message: expect.stringContaining('no member’s disk has it any more'),
     });
     await lab.close();
   });

@@ -12,7 +12,7 @@ import { eventsOf, holdersOf } from '../testing/queries';
 const violationsOf = (lab: ObservableLab): string[] =>
   checkRun(lab.events())
     .filter(({ check, kind }) => check !== 'availability' || kind === 'must') // lost messages may fail requests
-    .flatMap(({ violations }) => violations.map(({ sentence }) => sentence));
+    .flatMap(({ violations }) => violations.map(({ message }) => message));
 
 /** Puts `count` keys, fifty at a time. */
 async function fill(lab: ObservableLab, count: number, value: (i: number) => string): Promise<void> {

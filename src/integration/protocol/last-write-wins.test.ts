@@ -31,7 +31,7 @@ describe('a lost update after writes on both sides of a partition', () => {
     const lost = verdictOf(verdicts, 'acknowledged-writes-present');
     expect(lost).toMatchObject({ ok: false, kind: 'report' });
     expect(lost?.because).toContain('last-write-wins orders writes only by node timestamps');
-    expect(lost?.violations[0]?.sentence).toContain(
+    expect(lost?.violations[0]?.message).toContain(
       'put r1 of cart:alice (n1:1) was acknowledged, but n1 holds neither that write',
     );
     expect(failedVerdicts(verdicts)).toEqual([]);

@@ -36,8 +36,8 @@ describe('the history of a sloppy quorum (rule 17)', () => {
     const stale = await lab.get('k', { via: 'n1' });
     expect(stale.siblings).toEqual(['left']);
     const violations = linearizability(lab)?.violations;
-    expect(violations).toEqual([{ at: stale.at, node: 'n1', key: 'k', sentence: expect.any(String) }]);
-    expect(violations?.[0]?.sentence).toContain('get r3 of k through n1, which returned “left”: no order of');
+    expect(violations).toEqual([{ at: stale.at, node: 'n1', key: 'k', message: expect.any(String) }]);
+    expect(violations?.[0]?.message).toContain('get r3 of k through n1, which returned “left”: no order of');
     await lab.close();
   });
 
@@ -50,7 +50,7 @@ describe('the history of a sloppy quorum (rule 17)', () => {
     await lab.runFor(20_000);
     const both = await lab.get('k');
     expect([...(both.siblings ?? [])].sort()).toEqual(['left', 'right']);
-    expect(linearizability(lab)?.violations[0]?.sentence).toContain(
+    expect(linearizability(lab)?.violations[0]?.message).toContain(
       'these are siblings, and a register holds one value at a time',
     );
     await lab.close();

@@ -32,7 +32,7 @@ async function play(config: SettingsInput, seed: number) {
   const results = await playRandomHistory(lab, seed, PRESETS.ringChanges);
   const verdicts = checkRun(lab.events());
   const violations = failedVerdicts(verdicts).flatMap(({ check, violations: all }) =>
-    all.map(({ sentence }) => `${check}: ${sentence}`),
+    all.map(({ message }) => `${check}: ${message}`),
   );
   const isPresentSure = verdicts.find(({ check }) => check === 'acknowledged-writes-present')?.kind === 'must';
   const ring = lab.view('ring');

@@ -41,7 +41,7 @@ async function play(config: SettingsInput, seed: number): Promise<{ violations: 
     finalReads: config.antiEntropy === false ? 2 : 0,
   });
   const violations = failedVerdicts(checkRun(lab.events())).flatMap(({ check, violations: all }) =>
-    all.map(({ sentence }) => `${check}: ${sentence}`),
+    all.map(({ message }) => `${check}: ${message}`),
   );
   await lab.close();
   return { violations, ok: results.filter(({ outcome }) => outcome === 'ok').length };

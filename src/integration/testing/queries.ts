@@ -8,7 +8,7 @@ import type { EventOf, LabEvent } from '../../trace/events/event';
 
 /** Returns a message for each violation of the guarantees that the settings provide. */
 export const violationsOf = (lab: ObservableLab): string[] =>
-  failedVerdicts(checkRun(lab.events())).flatMap(({ violations }) => violations.map(({ sentence }) => sentence));
+  failedVerdicts(checkRun(lab.events())).flatMap(({ violations }) => violations.map(({ message }) => message));
 
 /** Returns the sorted names of the nodes that store the key. */
 export const holdersOf = (lab: ObservableLab, key: string): string[] =>

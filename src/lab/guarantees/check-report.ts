@@ -106,7 +106,7 @@ function withDiscardedWrites(verdict: Verdict, statements: readonly SummaryState
       at: write.at,
       key,
       request,
-      sentence: `write ${request} of ${key} was acknowledged, but lost to a later timestamp`,
+      message: `write ${request} of ${key} was acknowledged, but lost to a later timestamp`,
     };
   });
   if (discarded.length === 0) return verdict;
@@ -208,8 +208,6 @@ function leftOutText({ leftOut = {} }: Verdict): string {
 }
 
 const violationLines = (violations: readonly Violation[], count = violations.length): readonly string[] => [
-  ...violations
-    .slice(0, MAX_PRINTED_VIOLATIONS)
-    .map(({ at, sentence }) => `  ${(at / 1000).toFixed(3)} ms  ${sentence}`),
+  ...violations.slice(0, MAX_PRINTED_VIOLATIONS).map(({ at, message }) => `  ${(at / 1000).toFixed(3)} ms  ${message}`),
   ...(count > MAX_PRINTED_VIOLATIONS ? [`  and ${count - MAX_PRINTED_VIOLATIONS} more`] : []),
 ];

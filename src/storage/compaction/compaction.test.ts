@@ -204,7 +204,7 @@ describe('a compaction (rule 36)', () => {
         }
         expectSync(engine.commit());
       }
-      disk.inject({ kind: 'Mend' });
+      disk.inject({ kind: 'ClearFaults' });
       expect(scanText(engine, '')).toEqual(Object.fromEntries(Object.entries(model).sort()));
     }
   });

@@ -104,7 +104,7 @@ describe('a faulty disk', () => {
     await put(one, 'a', 'kept');
     one.disk.inject({ kind: 'Full' });
     expect(await refusal(() => put(one, 'a', 'lost'))).toMatchObject({ code: 'disk-quota' });
-    one.disk.inject({ kind: 'Mend' });
+    one.disk.inject({ kind: 'ClearFaults' });
     const again = await opened(one.disk);
     expect(await value(again, 'a')).toBe('kept');
     await put(again, 'a', 'new');

@@ -34,7 +34,7 @@ export type DiskFault =
   /** From now on, every commit of more than `bytes` fails for lack of space. */
   | { readonly kind: 'NearlyFull'; readonly bytes: number }
   /** Frees space and cancels pending failures. Corruption remains. */
-  | { readonly kind: 'Mend' }
+  | { readonly kind: 'ClearFaults' }
   /**
    * Corrupts one stored chunk. `chunk` and `offset` are fractions (0 to 1) of the chunk count and chunk length.
    * `swapped` exchanges it with the next chunk of its file.
@@ -133,7 +133,7 @@ class FaultState {
         this.maxCommitBytes = fault.bytes;
         return;
 
-      case 'Mend':
+      case 'ClearFaults':
         this.maxCommitBytes = Number.POSITIVE_INFINITY;
         this.full = false;
         this.refuseOpen = false;

@@ -94,9 +94,9 @@ function countSuccess({ reads }: LoadsState, { request, op, node, outcome, end, 
   if (!isRead && !isMerged) return;
 
   const place = `${loadOf(request)} ${node}`;
-  const { judged = 0, stale = 0, merged = 0 } = reads.get(place) ?? {};
+  const { checked = 0, stale = 0, merged = 0 } = reads.get(place) ?? {};
   reads.set(place, {
-    judged: judged + Number(isRead),
+    checked: checked + Number(isRead),
     stale: stale + Number(missed !== undefined),
     merged: merged + Number(isMerged),
   });

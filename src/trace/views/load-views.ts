@@ -24,7 +24,7 @@ export interface LoadSpan {
 
 /** Of the reads sent to one node, how many were checked for staleness and how many were stale. */
 export interface StaleReadCounts {
-  readonly judged: number;
+  readonly checked: number;
   readonly stale: number;
   /** Responses that the node counted as siblings, although the client received one merged value. */
   readonly merged?: number;

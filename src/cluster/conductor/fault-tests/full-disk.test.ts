@@ -60,7 +60,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
     expect(storedBy(events, first)).toEqual([]);
     expect(kinds(events, 'NodeSuspected')).toEqual([]);
     expect(kinds(events, 'DiskHasRoom')).toEqual([]);
-    inflict(first, { kind: 'Mend' });
+    inflict(first, { kind: 'ClearFaults' });
     expect(kinds(further(2 * SECOND), 'DiskHasRoom')).toMatchObject([{ node: first }]);
     give(put(4, KEY, 'third', first));
     expect(kinds(further(2 * SECOND), 'VersionMinted')).toMatchObject([{ node: first, request: 'r4' }]);
@@ -81,7 +81,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
     expect(kinds(events, 'HintStored')).toMatchObject([{ node: refused?.replacement, owner: second }]);
     // While the disk is full, delivery keeps failing, so the fallback must keep its hint.
     expect(kinds(further(5 * SECOND), 'HintDeleted')).toEqual([]);
-    inflict(second, { kind: 'Mend' });
+    inflict(second, { kind: 'ClearFaults' });
     const later = further(5 * SECOND);
     expect(kinds(later, 'HintDeleted')).toMatchObject([{ owner: second }]);
     expect(kinds(later, 'VersionStored')).toMatchObject([{ node: second, cause: 'hint-delivery' }]);
@@ -160,7 +160,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
       outcome: 'unknown',
       reason: expect.stringContaining(`the disk of ${third} is full`),
     });
-    inflict(third, { kind: 'Mend' });
+    inflict(third, { kind: 'ClearFaults' });
     further(3 * SECOND);
     give(put(6, KEY, 'together', first), get(7, KEY, third));
     const events = further(5 * SECOND);
@@ -209,7 +209,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
     further(5 * SECOND);
     give(kill(first), start(first));
     const [again] = kinds(further(5 * SECOND), 'NodeStarted');
-    inflict(first, { kind: 'Mend' });
+    inflict(first, { kind: 'ClearFaults' });
     further(2 * SECOND);
     give(put(2, KEY, 'second', first));
     further(2 * SECOND);
@@ -247,7 +247,7 @@ describe('a node that starts on a full disk (rule 34)', () => {
     fill(cluster, fallback);
     give(start(second));
     expect(kinds(further(10 * SECOND), 'HintSent')).toEqual([]);
-    inflict(fallback, { kind: 'Mend' });
+    inflict(fallback, { kind: 'ClearFaults' });
     const events = further(5 * SECOND);
     expect(kinds(events, 'HintSent')).toMatchObject([{ node: fallback }]);
     expect(kinds(events, 'HintDeleted')).toMatchObject([{ node: fallback }]);
@@ -295,11 +295,11 @@ describe('a node whose disk fills up while it runs (rule 34)', () => {
     for (let i = 0; i < 40; i++) {
       const node = nodes[i % 4] ?? '';
       if (i % 5 === 0) inflict(node, { kind: 'Full' });
-      if (i % 5 === 3) for (const each of nodes) inflict(each, { kind: 'Mend' });
+      if (i % 5 === 3) for (const each of nodes) inflict(each, { kind: 'ClearFaults' });
       give(put(i, `key ${i}`, i, nodes[(i * 3 + 1) % 4]));
       for (const { request, outcome } of answersOf(further(SECOND))) if (outcome === 'ok') acknowledged.add(request);
     }
-    for (const each of nodes) inflict(each, { kind: 'Mend' });
+    for (const each of nodes) inflict(each, { kind: 'ClearFaults' });
     expect(acknowledged.size).toBeGreaterThan(20);
     further(5 * SECOND);
     expectSync(run.apply(Array.from({ length: 40 }, (_, i) => get(100 + i, `key ${i}`, nodes[i % 4]))));
@@ -321,7 +321,7 @@ describe('a node whose disk fills up while it runs (rule 34)', () => {
     further(SECOND);
     give(kill('n1'), start('n1'));
     expect(kinds(further(SECOND), 'CopiesForgotten')).toEqual([]);
-    for (const disk of disks) disk.inject({ kind: 'Mend' });
+    for (const disk of disks) disk.inject({ kind: 'ClearFaults' });
     further(5 * SECOND);
     give(wipe('n1'));
     expect(kinds(further(SECOND), 'CopiesForgotten')).toMatchObject([{ node: 'n1', because: 'disk-lost' }]);

@@ -120,7 +120,7 @@ describe('a journal', () => {
     for (const one of COMMANDS) journal.logCommand(one);
     expectSync(journal.flush());
     expect(journal.writeError).toMatch(/full/);
-    disk.inject({ kind: 'Mend' });
+    disk.inject({ kind: 'ClearFaults' });
     journal.logCommand(at(70, kill('n3')));
     expectSync(journal.flush());
     expect(journal.writeError).toBeUndefined();
@@ -176,7 +176,7 @@ describe('resetting a journal for a new cluster', () => {
     };
     expect(() => expectSync(runSteps(resetJournal(open(disk), NEXT, makeRoom)))).toThrow('in the middle');
     expect(seen).toMatchObject([{ first: FIRST, standing: undefined }]);
-    const freeSpace = (): void => disk.inject({ kind: 'Mend' });
+    const freeSpace = (): void => disk.inject({ kind: 'ClearFaults' });
     expectSync(runSteps(resetJournal(open(disk), NEXT, freeSpace)));
     expect(pagesOf(disk)?.first).toEqual(NEXT);
   });

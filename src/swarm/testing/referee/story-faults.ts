@@ -64,7 +64,7 @@ export const FAULTS: readonly Fault[] = [
     const node = pick(random, nodes);
     return [
       { at, node, disk: { kind: 'Full' } },
-      { at: until, node, disk: { kind: 'Mend' } },
+      { at: until, node, disk: { kind: 'ClearFaults' } },
     ];
   },
   ({ random, nodes }, at) => {

@@ -132,7 +132,7 @@ function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { re
   return (
     <ul className="-mx-1.5 mt-1">
       {moments.map((moment) => (
-        <li key={`${moment.at} ${moment.node} ${moment.sentence}`}>
+        <li key={`${moment.at} ${moment.node} ${moment.message}`}>
           <button
             type="button"
             title="Go to this moment"
@@ -140,7 +140,7 @@ function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { re
             className="flex w-full gap-2 rounded-md px-1.5 py-1 text-left text-xs hover:bg-raised"
           >
             <span className="shrink-0 font-mono text-ink-2">{clockText(moment.at)}</span>
-            <span className="min-w-0 break-words">{moment.sentence}</span>
+            <span className="min-w-0 break-words">{moment.message}</span>
           </button>
         </li>
       ))}
