@@ -68,7 +68,9 @@ test('a design task is set on the page, and both graders pass one student and fa
   expect(await seriousViolations(page.locator('main'), 'all')).toEqual([]);
   await limits(page).nth(1).getByRole('button').click();
   await page.getByRole('region', { name: 'Selected request' }).getByRole('button', { name: 'Why?' }).click();
-  await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText(/^(?!.*Compare).*timestamp/);
+  await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText(
+    /^(?!.*(Compare|Remedy)).*Cause.*timestamp/,
+  );
   await button(page, 'Back to the task').click();
   await expect(page.getByText('Not yet.')).toBeVisible();
   await page.getByRole('link', { name: 'Back to the assignment' }).click();

@@ -40,18 +40,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(quorums).toBeInViewport({ ratio: 1 });
   await expect(quorums.getByRole('row', { name: 'Acknowledged the write (W=2) no yes yes' })).toBeVisible();
   await expect(quorums.getByRole('row', { name: 'Answered the read (R=2) yes yes no' })).toBeVisible();
-  const words = (await answer(page).allInnerTexts())
-    .join()
-    .split(/\s+/)
-    .filter((word) => /\w/.test(word));
-  expect(words.length).toBeLessThanOrEqual(100);
 
-  await answer(page).getByText('Other changes').click();
-  await answer(page).getByRole('button', { name: 'Rule', exact: true }).first().click();
-  await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
-  await page.keyboard.press('Escape');
-
-  await answer(page).getByText('Other changes').click();
   await answer(page).getByText('Replica histories').click();
   await expect(answer(page).locator('[aria-label=Replicas] > li')).toHaveText([
     /^n1.*Missed.*\(down\).*no value/,
@@ -82,26 +71,30 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(answer(page)).toBeHidden();
 });
 
-test('Watch plays any experiment from its first difference, in place of the last one', async ({ page }) => {
-  await openQuiet(page, { ...NO_REPAIR, w: 3 });
+test('a remedy has its rule, plays from its first difference, and is the second design in Compare', async ({
+  page,
+}) => {
+  await openQuiet(page, { ...NO_REPAIR, r: 1, w: 1 });
   await inPage(page, async (lab) => {
-    await lab.kill('n1');
-    await lab.client('phone').put('seat', 'window', { via: 'n2' });
+    await lab.partition([['n3']]);
+    await lab.client('phone').put('seat', 'window', { via: 'n1' });
+    await lab.client('laptop').get('seat', { via: 'n3' });
     await lab.runFor(200);
   });
   await operations(page).last().getByRole('button', WHY).click();
 
-  // More than the number of runs that can be open at once.
-  for (const change of ['restart n1', 'no crash of n1', 'W=2', 'no crash of n1', 'anti-entropy on']) {
-    if (change !== 'restart n1') await answer(page).getByText('Other changes').click();
-    await answer(page)
-      .getByRole('button', { name: `Watch: ${change}` })
-      .click();
-    await expect(page.getByLabel('Name of this run')).toHaveValue(`Experiment: ${change}`);
-    await expect(page.locator('[data-caption]')).toContainText(change === 'restart n1' ? /n1/ : /phone.*window/);
-    if (change === 'no crash of n1') await expect(page.locator('[data-caption]')).toContainText('succe');
-    await page.getByRole('button', { name: 'Back to the answer' }).click();
-  }
+  await answer(page).getByRole('button', { name: 'Rule', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
+  await page.keyboard.press('Escape');
+
+  await answer(page).getByRole('button', { name: 'Watch: R=2 and W=2' }).click();
+  await expect(page.getByLabel('Name of this run')).toHaveValue('Experiment: R=2 and W=2');
+  await expect(page.locator('[data-caption]')).toContainText(/phone.*window/);
+  await page.getByRole('button', { name: 'Back to the answer' }).click();
+
+  await expect(answer(page).locator('[data-experiments=finished]')).toBeVisible();
+  await answer(page).getByRole('button', { name: 'Try in Compare' }).click();
+  await expect(page.locator('[data-comparison=finished] [data-design]')).toHaveText([/R = 1, W = 1/, /R = 2, W = 2/]);
 });
 
 test('a merge that brings back a removed item leads to the debugger', async ({ page }) => {
@@ -146,7 +139,7 @@ test('a mark in Compare leads to the answer for its request', async ({ page }) =
   await page.getByRole('region', { name: 'Selected request' }).getByRole('button', WHY).click();
   await expect(answer(page).getByRole('heading', { level: 2 })).toContainText('was discarded');
   await expect(answer(page)).toContainText(
-    /Last-write-wins keeps only.*without having seen.*Discarded.*generated traffic/,
+    /last-write-wins keeps only.*Keep siblings.*not replayed.*generated traffic.*Try in Compare.*Discarded/,
   );
   await answer(page).getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('[data-stage=traffic]').getByRole('application').first()).toBeVisible();
@@ -165,9 +158,7 @@ test('an embed says why a put failed', async ({ page }) => {
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
   await page.locator('[data-ring-client=phone]').getByRole('button', WHY).click();
 
-  await expect(answer(page)).toContainText(
-    /PW counts only home replicas.*n4.*Cut off from n3.*n5.*Down since.*not awaited/,
-  );
+  await expect(answer(page)).toContainText(/PW=2.*Cause.*n4.*Cut off from n3.*n5.*Down since.*not awaited/);
   await answer(page).getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('[data-ring]').first()).toBeVisible();
 });

@@ -1,7 +1,11 @@
-// `npm run bench:why`: the CPU time of the experiments for a run, in plain replays of that run.
-import { readFileSync } from 'node:fs';
+// The CPU time of the replays for an answer of Why?, in plain replays of its run, and on the command line.
+// Usage: npm run bench:why -- [--base CHECKOUT] [--only runs|scripts]
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { execaSync } from 'execa';
 import { findRemedies } from '../../src/analysis/remedies/find-remedies';
-import { hasHelped } from '../../src/analysis/remedies/findings';
 import { type Question, questionOf } from '../../src/analysis/remedies/question';
 import { requestId } from '../../src/base/ids';
 import type { ObservableLab } from '../../src/lab/api/lab-api';
@@ -10,6 +14,8 @@ import { parseRun, type Run } from '../../src/lab/runs/run-file';
 import { parseScript, runScript } from '../../src/lab/scripts/script';
 import { whyRequest } from '../../src/trace/why/why';
 import { median } from './variants';
+
+const { values } = parseArgs({ options: { base: { type: 'string' }, only: { type: 'string' } } });
 
 const ROUNDS = 3;
 const PLAIN_REPLAYS = 5;
@@ -73,7 +79,7 @@ async function measure(name: string, question: Question, plainReplays = PLAIN_RE
 
   const ms = Math.round(median(rounds.map(({ all }) => all)));
   const ratio = median(rounds.map(({ all, plain }) => all / plain));
-  const remedies = experiments.filter(hasHelped).map(({ change, verdict }) => `${change}: ${verdict}`);
+  const remedies = experiments.flatMap(({ change, verdict }) => (verdict === 'helped' ? change : []));
   const untried = experiments.filter(({ verdict }) => verdict === 'untried').length;
   console.log(
     `${name}: ${ms} ms, or ${ratio.toFixed(1)} plain replays; ${remedies.length} remedies, ${untried} changes untried`,
@@ -81,22 +87,83 @@ async function measure(name: string, question: Question, plainReplays = PLAIN_RE
   return { ms, plainMs: ms / ratio, remedies: remedies.join() };
 }
 
-for (const [nodes, perSecond] of [
-  [5, 0],
-  [18, 0],
-  [5, 20],
-] as const)
-  await measure(`${nodes} nodes, ${perSecond} requests per second`, await staleRead(nodes, perSecond));
+async function measureRuns(): Promise<void> {
+  for (const [nodes, perSecond] of [
+    [5, 0],
+    [18, 0],
+    [5, 20],
+  ] as const)
+    await measure(`${nodes} nodes, ${perSecond} requests per second`, await staleRead(nodes, perSecond));
 
-const busy = await measure('without idle time', await idleRun(1));
-const idle = await measure('after 100 idle minutes', await idleRun(0), 1);
-const extra = (idle.ms - busy.ms) / idle.plainMs;
-console.log(
-  `The idle time costs ${extra.toFixed(1)} plain replays, and gives ${idle.remedies === busy.remedies ? 'the same' : 'other'} remedies.`,
-);
+  const busy = await measure('without idle time', await idleRun(1));
+  const idle = await measure('after 100 idle minutes', await idleRun(0), 1);
+  const extra = (idle.ms - busy.ms) / idle.plainMs;
+  console.log(
+    `The idle time costs ${extra.toFixed(1)} plain replays, and gives ${idle.remedies === busy.remedies ? 'the same' : 'other'} remedies.`,
+  );
 
-const quiet = await measure('five minutes without traffic', await trafficRun(withoutTraffic), 1);
-const loaded = await measure('five minutes of other traffic', await trafficRun((run) => run), 1);
-console.log(
-  `The traffic makes it ${(loaded.ms / quiet.ms).toFixed(2)} times as costly, and gives ${loaded.remedies === quiet.remedies ? 'the same' : 'other'} remedies.`,
-);
+  const quiet = await measure('five minutes without traffic', await trafficRun(withoutTraffic), 1);
+  const loaded = await measure('five minutes of other traffic', await trafficRun((run) => run), 1);
+  console.log(
+    `The traffic makes it ${(loaded.ms / quiet.ms).toFixed(2)} times as costly, and gives ${loaded.remedies === quiet.remedies ? 'the same' : 'other'} remedies.`,
+  );
+}
+
+/** Three clients read and write 50 keys. Then four of the five nodes crash, and the next put fails. */
+function scriptOf(requests: number): object {
+  const updates = Array.from({ length: requests / 2 }, (_, i) => {
+    const sender = { client: `c${i % 3}`, via: `n${(i % 5) + 1}` };
+    return [
+      { get: `k${i % 50}`, ...sender },
+      { put: [`k${i % 50}`, `v${i}`], ...sender },
+    ];
+  });
+  const crashed = ['n2', 'n3', 'n4', 'n5'];
+  const outage = [
+    ...crashed.map((kill) => ({ kill })),
+    { put: ['k1', 'last'], via: 'n1' },
+    ...crashed.map((start) => ({ start })),
+  ];
+  return { config: { nodes: 5 }, seed: 3, steps: [...updates.flat(), ...outage] };
+}
+
+/** Returns the CPU time that `--why` adds to the checkout's `lab`. */
+function measureAnswer(checkout: string, folder: string, requests: number): number {
+  const cpuMsOf = (...options: string[]) => {
+    const args = ['--require', join(folder, 'cpu.cjs'), 'scripts/run.mjs', 'lab', join(folder, 'script.json')];
+    const { stdout, stderr } = execaSync(process.execPath, [...args, ...options], { cwd: checkout });
+    if (options.includes('--why') && !stdout.includes('In the replay')) throw new Error('No remedy was replayed.');
+    return Number(stderr.split('\n').at(-1)) / 1000;
+  };
+
+  cpuMsOf('--help'); // builds the bundle
+  const plainMs = cpuMsOf();
+  const answerMs = cpuMsOf('--why', `r${requests + 1}`) - plainMs;
+  console.log(
+    `${requests} requests in ${checkout}: ${Math.round(plainMs)} ms, and ${Math.round(answerMs)} ms more for the answer`,
+  );
+  return answerMs;
+}
+
+function measureScripts(): void {
+  const folder = mkdtempSync(join(tmpdir(), 'ringside-why-'));
+  try {
+    writeFileSync(
+      join(folder, 'cpu.cjs'),
+      'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
+    );
+    for (const requests of [200, 2000]) {
+      writeFileSync(join(folder, 'script.json'), JSON.stringify(scriptOf(requests)));
+      const current = measureAnswer('.', folder, requests);
+      if (values.base === undefined) continue;
+
+      const base = measureAnswer(resolve(values.base), folder, requests);
+      console.log(`${requests} requests, current / base: ${(current / base).toFixed(2)}`);
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+if (values.only !== 'scripts') await measureRuns();
+if (values.only !== 'runs') measureScripts();

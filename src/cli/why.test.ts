@@ -28,46 +28,22 @@ test.each([
     'stale-read-half-cause',
     'r2',
     [
-      'n1 was down during the put of “oak”, and n2 lost “oak” in a disk wipe',
+      'n2 lost “oak” in a disk wipe',
       'n2 (coordinator) | no value after 1 ms | Stored “oak” at 0.002 s. Disk wiped at 2.107 s.',
-      /No difference.*read repair on; anti-entropy on;/,
     ],
   ],
-  [
-    'sloppy-stale-read',
-    'r3',
-    [
-      'n2 counted as a fallback',
-      'by the crash of n3.',
-      /returns “new”\):\n . R=2.\n.*Not enough in general: fallbacks can count.*\n.*Usual price: reads wait/,
-      /returns “old”, and the missing write was never.*\n . strict quorum.*\n.*overlap.*\n.*“new” does not succeed/,
-      'linearizable (cp), with R≥2',
-      /No difference.*anti-entropy every 2.5 s/,
-    ],
-  ],
+  ['sloppy-stale-read', 'r3', ['by the crash of n3.', 'Remedy: ']],
   [
     'joined-called-not-home',
     'r2',
     [
-      'R + W > N (3 + 1 > 3) did not help',
       'the addition of n6 and the partition',
       /Remedy: Let each ring change.*\nPrice: The put of “oak” does not succeed/,
-      /No difference.*hinted handoff.*anti-entropy/,
       'Joined the ring at 5.609 s. Missed “oak” at 12.002 s (n3 used an outdated ring)',
     ],
   ],
-  [
-    'two-of-six-crashes',
-    'r2',
-    [
-      'Only N=3 of the 18 nodes',
-      'by the crashes of n4 and n8.',
-      'Restart n4 and n8. In the replay, the put succeeds',
-      /prevents it \(the put succeeds.*W=1.*sloppy quorum/s,
-      /No difference alone: .*(no crash of n[1257]; ){4}/,
-    ],
-  ],
-  ['race', 'r4', ['depends on message delays', 'Remedy: Retry the write', /only with some message delays: R=4/]],
+  ['two-of-six-crashes', 'r2', ['by the crashes of n4 and n8.', 'Restart n4 and n8. In the replay, the put succeeds']],
+  ['race', 'r4', ['depends on message delays', 'Remedy: Retry the write']],
   [
     'dead-link-called-reachable',
     'r1',
@@ -77,56 +53,43 @@ test.each([
     ],
   ],
   ['ended-link-fault-omitted', 'r1', ['lost every message from 0.000 s to 9.000 s. Marked down']],
-  [
-    'purge-wait-unexplained',
-    'shelf:2',
-    ['grace period of 2 s is over, but n5 was down. With tombstoneReap: confirmed'],
-  ],
+  ['purge-wait-unexplained', 'shelf:2', [/n5 .*Down since.*Cannot confirm the purge/]],
   ['cp-write-back', 'r2', ['Got “oak” from the write-back']],
   [
     'cp-write-back-times-out',
     'r10',
     ['required replicas confirmed the newest version.', /n3 .*Did not acknowledge the write-back in time/],
   ],
-  ['rejected-key-not-found', 'shelf:2', ['shelf:2 has no value.\nIts only write, r1, did not succeed.']],
-  ['failed-write-omits-n', 'r1', [/Only N=2 of the 6 nodes.*W=2 tolerates no failure/]],
+  ['rejected-key-not-found', 'shelf:2', ['shelf:2 has no value.', 'Its only write, r1, did not succeed.']],
+  ['failed-write-omits-n', 'r1', [/W=2 needs every copy/]],
   ['stalled-removal-omitted', 'r1', [/n3 .*Being removed, but still a home replica: the ring change waits .*n2/]],
   [
     'blind-put-unmarked',
     'r6',
-    [
-      'write back with the read’s context',
-      /put r2 .*without a context/,
-      '1 earlier write is not listed',
-      /no better.*last-write-wins/s,
-    ],
+    ['write back with the read’s context', /put r2 .*without a context/, '1 earlier write is not listed'],
   ],
-  ['delete-leaves-value', 'r3', ['The delete succeeded, but “elm” survives.', /No difference.*merge on read/]],
-  ['unknown-write-fate', 'r1', ['The client cannot know it, but the write was not rolled back: it took effect']],
-  ['sloppy-success-unexplained', 'r1', [/\(W=3\), while n3 was down. n4 counted as a fallback.*set no PW/]],
-  ['grace-expires-hint', 'r4', ['returned “alive”, although it was deleted', 'grace period of 10 s']],
-  ['slow-clock-discards', 'r4', ['Last-write-wins keeps only']],
+  ['delete-leaves-value', 'r3', ['The delete succeeded, but “elm” survives.']],
+  ['unknown-write-fate', 'r1', ['It was not rolled back, and is stored on']],
+  [
+    'sloppy-success-unexplained',
+    'r1',
+    ['needed W=3, and the last response came from n2', 'n4 (fallback for n3) | acknowledged'],
+  ],
+  ['grace-expires-hint', 'r4', ['returned “alive”, although it was deleted', 'purged the tombstone after 10 s']],
+  ['slow-clock-discards', 'r4', ['last-write-wins chose']],
 ])('%s with --why %s', { tags: 'long' }, async (name, subject, parts) => {
   const output = await outputOf(name, '--why', subject);
   for (const part of parts) expect(output).toMatch(part);
 });
 
 test.each([
-  [
-    'pw-blamed-on-reachability',
-    '--why r1',
-    /PW counts only[\s\S]*n4 n5 \| not asked \| Down since 0.000 s. Marked down by n3/,
-  ],
+  ['pw-blamed-on-reachability', '--why r1', /PW=2[\s\S]*n4 n5 \| not asked \| Down since 0.000 s. Marked down by n3/],
   ['pw-blamed-on-reachability', '--check', /Failed: put r1 of shelf:4: PW=2: it needed 2 home replicas[\s\S]*--why r1/],
   ['corruption-not-named-as-cause', '--why r9', /n2 .*A bit flipped on disk.*block failed its checksum/],
   ['corruption-called-no-fault', '--story', /With n2 on a damaged disk, 9 of 91 reads were stale/],
   ['dead-owner-after-join', '--check', /Waiting: n3 is down but is still a home replica/],
   ['resurrection-spread-called-repair', '--story', /deleted “oak” spreads to n1[\s\S]*deleted “oak” spreads to n2/],
-  [
-    'resurrection-spread-called-repair',
-    '--why shelf:4',
-    /grace period[\s\S]*Purged the tombstone[\s\S]*Missed the delete/,
-  ],
+  ['resurrection-spread-called-repair', '--why shelf:4', /Purged the tombstone[\s\S]*Missed the delete/],
   [
     'rolling-restore-undone',
     '--why shelf:4',
@@ -143,7 +106,7 @@ test.each([
   ['cp-write-back', '--story', /n1 writes the newest version back to itself and n2, and responds once a quorum/],
   ['replaces-wrong-value', '--story', /desk wrote “elm” itself, so “ash” replaces it/],
   ['handoff-untold', '--story', /n3 hands shelf:2 to .*n6, n1 and n2.* and then deletes its copy/],
-  ['failed-write-omits-n', '--why r1 --json', /"settings": "Only N=2.*Changes that helped: no crash of n1; .*W=1/],
+  ['failed-write-omits-n', '--why r1 --json', /"settings": "Changes that helped: no crash of n1; restart n1/],
   ['cut-links-unnamed', '--story', /The links n1–n3, n3–n4 and n3–n5 are cut/],
   ['flip-without-table', '--story', /n2 has no SSTable, so no bit was flipped/],
   ['one-loss-many-checks', '--why r3', /“elm” was discarded[\s\S]*n2’s clock was 20 s ahead[\s\S]*last-write-wins/],
@@ -165,69 +128,69 @@ test.each([
 });
 
 test.each([
-  ['local-quorums', 'r3', /only replicas in east, .* only replicas in west[\s\S]*healed[\s\S]*W=local_quorum/],
+  ['local-quorums', 'r3', /local quorum in east and the read’s in west[\s\S]*healed[\s\S]*W=local_quorum/],
   ['failed-write-wins', 'r3', /n3 .*Discarded “1, 2”[\s\S]*not succeed .*PW=2: 1 of 2 required home replicas/],
   ['hot-key', 'r2', /queued behind other requests[\s\S]*60 operations per second on the one key hot:1/],
-  ['slow-disks', 'r2', /A disk access takes up to 4000 ms[\s\S]*succeeds\):[\s\S]*\n . sloppy quorum/],
+  ['slow-disks', 'r2', /A disk access takes up to 4000 ms/],
   ['rebuilt-from-stale', 'r3', /Disk wiped[\s\S]*Has the only copy/],
   ['stale-replacements', 'r3', /n6 .*“old” from n1 in a range transfer.*in place of n2[\s\S]*Replaced by n6/],
-  ['hint-outlives-purge', 'r4', /n4 had kept “row” as a hint[\s\S]*n4 .*Down since 0.133 s. Restarted at 6/],
   [
-    'empty-fallback',
-    'r2',
-    /n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints[\s\S]*What helped[\s\S]*PR=1.\n/,
+    'hint-outlives-purge',
+    'r4',
+    /n4 still had the deleted value as a hint[\s\S]*n4 .*Down since 0.133 s. Restarted at 6/,
   ],
+  ['empty-fallback', 'r2', /n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints/],
 ])('--why names each cause in %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);
 });
 
 test.each([
-  ['quorum-without-overlap', 'r2', 'prevents it.*W=3.*What helped.* W=2.\\n . Not enough in general: R . W ≤ N'],
-  ['regions-without-overlap', 'r2', 'prevents it.*W=each_quorum.*What helped.*W=quorum.\\n'],
-  ['repair-slower-than-grace', 'r3', 'Remedy: Purge tombstones only.*What helped.*\\n . anti-entropy on'],
-  ['cp-is-not-compare-and-set', 'r3', 'What helped[^\\n]*\\n . linearizable'],
-  ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*sloppy quorum.*reads can be stale'],
-  ['price-overwritten', 'r2', '^(?!.*(Price in this run|is dropped)).*inearizable'],
-  ['price-after-ten-seconds', 'r2', 'Or: Use majorities.*Price in this run: a later get does not succeed'],
-  ['told-to-read-first', 'r5', '^(?!.*read first).*a read that had found no value'],
+  ['quorum-without-overlap', 'r2', 'R . W ≤ N.*Remedy: '],
+  ['regions-without-overlap', 'r2', 'each_quorum'],
+  ['repair-slower-than-grace', 'r3', 'Remedy: Purge tombstones only'],
+  ['cp-is-not-compare-and-set', 'r3', '^(?!.*linearizable \\(cp).*Remedy: '],
+  ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*Price: '],
+  ['price-overwritten', 'r2', '^(?!.*is dropped).*Price: '],
+  ['price-after-ten-seconds', 'r2', 'Or: Use majorities'],
+  ['told-to-read-first', 'r5', '^(?!.*Read first).*Remedy: '],
   ['healed-after-cut', 'r2', 'healed at 0.107 s. Cut off from n1 since 0.107 s'],
   [
     'right-answer-called-stale',
     'r4',
-    '^(?!.*(backwards|missed the|prevents))(.*which is right, although no responder){2}',
+    '^(?!.*(backwards|missed the|Remedy))(.*which is right, although no responder){2}',
   ],
-  ['two-nodes-need-a-third', 'r1', '^(?!.*client’s datacenter).*tolerates no failure. With a third replica'],
-  ['one-copy-needs-a-second', 'r2', 'because n2 was down.*returns “oak”.:\\n . N=2'],
-  ['merge-never-tried', 'r5', 'Keep siblings.*returns “oak, ash, elm”.:\\n . merge on read'],
+  ['two-nodes-need-a-third', 'r1', 'needs every copy.*Or: Grow to three nodes'],
+  ['one-copy-needs-a-second', 'r2', 'n2, was down.*Restart n2.*returns “oak”.*N=3'],
+  ['merge-never-tried', 'r5', 'Keep siblings'],
   [
     'merge-restores-removed-item',
     'r5',
-    'removed “oak” is back.*function “merge”.*Remedy: Use a merge.*the built-in merge.*no better.*last-write-wins',
+    'removed “oak” is back.*function “merge”.*Remedy: Use a merge.*the built-in merge',
   ],
-  [
-    'undone-delete-unexplained',
-    'r2',
-    'later undone: “oak” is back.*Remedy: Purge tombstones only.*n3 was down during the delete',
-  ],
+  ['undone-delete-unexplained', 'r2', 'later undone: “oak” is back.*Remedy: Purge tombstones only.*n3 .*Down since'],
   ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*without any fault'],
   ['region-outage-split-up', 'r1', '^(?!.*no crash).*by the outage of west'],
-  ['named-context', 'r5', 'No difference alone: no partition'],
+  ['named-context', 'r5', 'It also happens in a replay without any fault'],
 ])('--check --why is right about %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--check', '--why', request)).toMatch(new RegExp(expected, 's'));
 });
 
 test.each([
   ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Let n1 and n5 catch up.*Or: Use quorums of home replicas/s],
-  ['lecture-run', 'r9', /^(?!.*budget).*Remedy: Read the siblings.*merge on read/s],
+  ['lecture-run', 'r9', /^(?!.*budget).*Remedy: Read the siblings/s],
   [
     'traffic-15-minutes',
     'r2',
     /^(?!.*budget).*by the crash of n1.*In the replay, the put succeeds.*traffic on other keys/s,
   ],
-  ['idle-100-minutes', 'r3', /^(?!.*budget).*Or: Use majorities.*anti-entropy on, every 2.5 s.\n/s],
-])('--why tries every change for %s, %s', { tags: 'nightly', timeout: 120_000 }, async (name, request, expected) => {
-  expect(await outputOf(name, '--why', request)).toMatch(expected);
-});
+  ['idle-100-minutes', 'r3', /^(?!.*budget).*Or: Use majorities/s],
+])(
+  '--why stays within its budget for %s, %s',
+  { tags: 'nightly', timeout: 120_000 },
+  async (name, request, expected) => {
+    expect(await outputOf(name, '--why', request)).toMatch(expected);
+  },
+);
 
 test('--why adds a field to --json only when it is given', { tags: 'long' }, async () => {
   const parsed = async (...options: string[]) =>

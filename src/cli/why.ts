@@ -2,23 +2,18 @@
 import { findRemedies } from '../analysis/remedies/find-remedies';
 import {
   type Experiment,
+  type Findings,
   findingsText,
-  type Group,
-  hasHelped,
-  priceLabelOf,
-  reasonText,
+  sentence,
+  unhelpfulRemedies,
 } from '../analysis/remedies/findings';
-import { firstScreen } from '../analysis/remedies/first-screen';
 import { questionOf } from '../analysis/remedies/question';
-import type { Reason } from '../analysis/remedies/rules';
 import type { RequestId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import type { ObservableLab } from '../lab/api/lab-api';
 import type { Answer } from '../trace/why/answer';
 import { whyKey, whyRequest } from '../trace/why/why';
 import { answerLines, answerText } from '../trace/why/why-text';
-
-const MAX_LISTED_CHANGES = 16;
 
 interface Explanation {
   readonly text: string;
@@ -52,11 +47,11 @@ function answersTo({ trace }: ObservableLab, name: string): readonly Answer[] {
 
 async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boolean): Promise<Explanation> {
   const question = await questionOf(lab, answer);
-  if (typeof question !== 'object' || answer.request === undefined) {
-    const notes = typeof question === 'string' ? [question] : [];
-    const text = answerText(answer);
+  const text = answerText(answer);
+  if (typeof question !== 'object') {
+    const notes = question === undefined ? [] : [question];
     return {
-      text: answerLines(answer, text.gist ? [`Cause: ${text.gist}`, ...notes] : notes).join('\n'),
+      text: answerLines(answer, question === undefined ? undefined : [`Cause: ${text.gist}`, ...notes]).join('\n'),
       json: { ...text, experiments: { notes, lines: [], others: [] } },
     };
   }
@@ -66,67 +61,40 @@ async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boo
   );
   showProgress('');
 
-  const helped = ['cause', 'prevents', 'helped'].flatMap((verdict) =>
-    findings.experiments.filter((each) => each.verdict === verdict),
-  );
-  const text = answerText(
-    answer,
-    helped.map(({ change }) => change),
-  );
-  const full = findingsText(findings, answer);
-  const { faults, remedy, replayed = '', rule, note, alternative, price, groups, notes } = firstScreen(full, text);
+  const { faults, remedy, replayed = '', rule, note = '', alternative, price, notes } = findingsText(findings, answer);
   const cause = `${text.gist} ${faults}`.trim();
   const summary = [
     `Cause: ${cause}`,
     `Remedy: ${remedy} ${replayed}`.trim(),
-    rule?.reason ? `  ${ruleText(rule)}` : [],
+    rule ? `  ${sentence(rule.reason)} (docs/semantics.md#${rule.section})` : [],
     note ? `  ${note}` : [],
     price ? `Price: ${price}` : [],
     alternative ? `Or: ${alternative}` : [],
+    notes,
   ].flat();
 
-  const others = groups.filter(({ lines }) => !lines.flat().some(hasHelped));
+  const helped = ['cause', 'helped'].flatMap((verdict) =>
+    findings.experiments.filter((each) => each.verdict === verdict),
+  );
   return {
-    text: [...answerLines(answer, summary), '', ...groups.flatMap(groupLines), ...notes].join('\n'),
+    text: answerLines(answer, summary).join('\n'),
     json: {
       ...text,
+      ...(helped.length > 0 && { settings: `Changes that helped: ${helped.map(({ change }) => change).join('; ')}.` }),
       experiments: {
-        summary: {
-          cause,
-          remedy,
-          replayed,
-          rule: full.rule?.reason ?? '',
-          price,
-          note: note ?? '',
-          alternative: full.alternative,
-        },
+        summary: { cause, remedy, replayed, rule: rule?.reason ?? '', price, note, alternative },
         notes,
-        lines: helped.map(jsonLine),
-        others: others.map((group) =>
-          groupLines(group)
-            .map((line) => line.trim())
-            .join(' '),
-        ),
+        lines: helped.map((experiment) => jsonLine(experiment, findings)),
+        others: unhelpfulRemedies(findings),
       },
     },
   };
 }
 
-function jsonLine({ change, fault, reason, result, isTradeOff, price, isUsualPrice, verdict }: Experiment): object {
+function jsonLine(experiment: Experiment, { remedies }: Findings): object {
+  const { change, fault, result, isTradeOff, price, isUsualPrice, verdict } = experiment;
+  const reason = remedies.find((each) => each.experiment === experiment)?.rule?.reason ?? '';
   return { change, isFault: fault !== undefined, reason, result, isTradeOff, price, isUsualPrice, verdict };
-}
-
-const ruleText = (rule: Reason): string =>
-  `${reasonText(rule)}${rule.section ? ` (docs/semantics.md#${rule.section})` : ''}`;
-
-function groupLines({ title, lines }: Group): readonly string[] {
-  const texts = lines.flatMap((changes) => {
-    const listed = changes.slice(0, MAX_LISTED_CHANGES).map(({ change }) => change);
-    const more = changes.length > listed.length ? `; and ${changes.length - listed.length} more` : '';
-    const details = changes.slice(0, 1).flatMap((first) => [ruleText(first), priceLabelOf(first)]);
-    return [`${listed.join('; ')}${more}.`, ...details.filter(Boolean).map((detail) => `  ${detail}`)];
-  });
-  return texts.length === 1 ? [`${title}: ${texts[0]}`] : [`${title}:`, ...texts.map((line) => `  ${line}`)];
 }
 
 function showProgress(text: string): void {

@@ -21,6 +21,7 @@ import {
 import {
   addedSucceed,
   allOf,
+  areRemoved,
   areRepaired,
   areRunning,
   type Goal,
@@ -31,12 +32,14 @@ import {
   isHealed,
 } from './goals';
 import type { Question } from './question';
-import { adding, optionOf, type Remedy, USUAL_N } from './remedy';
+import { adding, because, optionOf, type Remedy, USUAL_N } from './remedy';
 
 const UNTIL_THEN = 'such requests can fail until that is done';
 export const RETRY_PRICE = 'the client waits longer, and a write can take effect twice';
 /** News reaches every node of a small cluster, and anti-entropy every pair of replicas, within this many rounds. */
 const ROUNDS = 3;
+/** The election of a claimant and a few ring changes take about this many rounds of gossip. */
+const RING_CHANGE_ROUNDS = 60;
 
 export const gossipMs = ({ run }: Question): number => ROUNDS * run.settings.gossipIntervalMs;
 export const repairMs = ({ run }: Question): number => ROUNDS * run.settings.antiEntropyIntervalMs;
@@ -178,8 +181,7 @@ export function correctClock({ winner, loser, node, ms }: Diagnosis<'wrong-clock
   ];
 }
 
-function through(q: Question, place: string, price: string): Remedy {
-  const node = q.otherEntry?.node;
+function through(q: Question, node: NodeId | undefined, place: string, price: string): Remedy {
   return node
     ? unblock(
         q,
@@ -192,7 +194,7 @@ function through(q: Question, place: string, price: string): Remedy {
 }
 
 export const otherNode = (q: Question): Remedy =>
-  through(q, 'another node', 'clients need several addresses, or a load balancer');
+  through(q, q.otherEntry?.node, 'another node', 'clients need several addresses, or a load balancer');
 
 export const avoidBadLinks = (q: Question): Remedy => (badlyLinkedNode(q.answer) ? otherNode(q) : []);
 
@@ -202,12 +204,13 @@ export function restartEntry(q: Question): Remedy {
   return adding(q.otherEntry ? { note } : {}, restart(q));
 }
 
-export const otherSide = (q: Question): Remedy =>
-  through(
-    q,
-    `the ${q.otherEntry?.reachesMajority && q.run.settings.n >= USUAL_N ? 'majority’s' : 'other'} side`,
-    'clients that cannot reach that side must wait',
-  );
+export function otherSide(q: Question): Remedy {
+  if (q.otherSide === undefined) return otherNode(q);
+
+  const { node, reachesMajority } = q.otherSide;
+  const side = reachesMajority && q.run.settings.n >= USUAL_N ? 'majority’s' : 'other';
+  return through(q, node, `the ${side} side`, 'clients that cannot reach that side must wait');
+}
 
 const stayingNodes = ({ leaving }: Question, nodes: readonly NodeId[]): readonly NodeId[] =>
   nodes.filter((node) => !leaving.some((each) => each.node === node));
@@ -240,9 +243,47 @@ function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   return [
     ...(staying.length + paused.length > 0 || heals
       ? adding(waits, recover(q, { down: staying, paused, heals }, purpose))
-      : retry(q, repairMs(q), `the ${change} has finished`)),
+      : [...retry(q, repairMs(q), `the ${change} has finished`), ...giveUp(q)]),
     ...recover(q, { down, paused, heals }, purpose),
   ];
+}
+
+/** Takes the dead nodes that a ring change waits for out of the ring. Without a majority, that needs a second removal. */
+function giveUp(q: Question): Remedy {
+  if (q.awaited.length === 0) return [];
+
+  const dead = [...new Set([...q.awaited, ...q.leaving.map(({ node }) => node)])]
+    .filter((node) => q.stopped.includes(node))
+    .sort();
+  const staying = stayingNodes(q, dead);
+  const remove = (nodes: readonly NodeId[]) => [
+    ...nodes.map((node): Command => ({ kind: 'RemoveNode', node })),
+    RING_CHANGE_ROUNDS * q.run.settings.gossipIntervalMs,
+  ];
+  const variant = (advice: string, steps: readonly (Command | number)[]) =>
+    unblock(q, advice, precede(q.request, steps), areRemoved(dead), 'acknowledged writes can be lost');
+
+  const them = agree(dead, 'it', 'them');
+  const removals =
+    staying.length > 0 ? `remove ${namedNodes(staying)}, and then remove ${namedNodes(dead)}` : `remove ${them}`;
+  return because('a ring change waits for a dead node until it is given up', 'rule-33-one-change-at-a-time', [
+    ...(staying.length > 0
+      ? variant(
+          `give up ${namedNodes(staying)}, and remove ${agree(staying, 'it', 'them')} from the ring`,
+          remove(staying),
+        )
+      : []),
+    ...variant(`give up ${namedNodes(dead)}: ${removals} a second time, at the risk of lost writes`, [
+      ...(staying.length > 0 ? remove(staying) : []),
+      ...remove(dead),
+    ]),
+  ]);
+}
+
+/** The alternative to `restart` if a ring change waits: it restarts the leaving nodes, or gives up the others. */
+export function unblockRing(q: Question): Remedy {
+  if (q.awaited.length === 0 || stayingNodes(q, q.awaited).length > 0) return giveUp(q);
+  return recover(q, { down: nodesBehind(q.answer, 'down'), paused: [], heals: false }, '');
 }
 
 interface Recovery {

@@ -1,5 +1,5 @@
 // What a client or an operator can do about a request, as edits of its run.
-import { addTime, type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
+import { addTime, type LabTime, type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
 import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
 import { endOfRun } from '../../lab/runs/run-file';
 import { type Milestone, milestonesOf, type Order } from '../comparison/player';
@@ -12,7 +12,7 @@ type Step = Command | number;
 
 /** Replaces each command by steps. A step waits for a request before it, and a wait delays the rest of the run. */
 const rewrite =
-  (stepsOf: (command: Command, newId: () => RequestId) => readonly Step[]): Action =>
+  (stepsOf: (command: Command, newId: () => RequestId, at: LabTime) => readonly Step[]): Action =>
   ({ run, awaited, routes }) => {
     const numbers = run.commands.map(
       ({ command }) => (command.kind === 'Request' && Number.parseInt(command.request.request.slice(1), 10)) || 0,
@@ -25,7 +25,7 @@ const rewrite =
     let pending: readonly Milestone[] = [];
     let delayUs = 0;
     for (const [i, { at, command }] of run.commands.entries()) {
-      const steps = stepsOf(command, newId);
+      const steps = stepsOf(command, newId, at);
       pending = [...pending, ...(awaited[i] ?? [])];
       for (const step of steps) {
         if (typeof step === 'number') {
@@ -74,6 +74,19 @@ export const leaveOut = (kind: Command['kind'], nodes?: readonly NodeId[]): Acti
     const isOfNodes = nodes === undefined || ('node' in command && nodes.includes(command.node));
     return command.kind === kind && isOfNodes ? [] : [command];
   });
+
+/** Wipes each node before its first restart after the given time. */
+export const wipeBeforeRestart =
+  (downAt: ReadonlyMap<NodeId, LabTime>): Action =>
+  (order) => {
+    const pending = new Map(downAt);
+    return rewrite((command, _, at) => {
+      if (command.kind !== 'Start' || at <= (pending.get(command.node) ?? at)) return [command];
+
+      pending.delete(command.node);
+      return [{ kind: 'Wipe', node: command.node }, command];
+    })(order);
+  };
 
 /** Waits after each lost disk, or each ring change. A node that loses its disk while it is down must start first. */
 export const waitAfter =

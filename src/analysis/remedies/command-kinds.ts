@@ -9,7 +9,7 @@ export interface CommandKind<Of = Command> {
   fault(command: Of, settings: Settings): string | undefined;
   /** Names several such faults, before the list of their nodes. */
   readonly plural?: string;
-  /** A lost `disk` or a changed `ring` can withhold a rule. */
+  /** A remedy can wait for a repair after a lost `disk` or a changed `ring`. */
   readonly risk: 'disk' | 'ring' | 'none';
   /** Forbids skipping idle time, because time then orders the writes, or the trace may not show what a disk holds. */
   readonly keepsTime: boolean;

@@ -1,31 +1,24 @@
-// Replays a request's run with the usual remedies for its diagnosis, without its faults, and with other settings.
+// Replays a request's run with the usual remedies for its diagnosis, and without its faults.
 import { labTime, type RequestId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { runSteps, type Steps } from '../../base/maybe-promise';
 import type { Command } from '../../cluster/conductor/commands/command';
 import { prepareReplay } from '../../lab/runs/replay-sync';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { RequestResult } from '../../trace/why/request-results';
-import {
-  digestsOf,
-  haveSameResponse,
-  isImproved,
-  keepsDeletedValue,
-  persists,
-  type ResultPair,
-} from '../../trace/why/result-comparison';
+import { digestsOf, isImproved, persists, type ResultPair } from '../../trace/why/result-comparison';
 import { priceText, resultText } from '../../trace/why/result-text';
 import { hasLoad } from '../comparison/comparison';
 import { isSame } from '../comparison/designs';
 import type { Order } from '../comparison/player';
-import { type Change, type Ladder, settingChanges } from './changes';
+import type { Change } from './changes';
 import { BudgetExceeded, Experimenter, type Replay, type Variation } from './experimenter';
 import { faultChanges } from './fault-changes';
-import { type Experiment, type Findings, hasHelped, type Recommendation } from './findings';
+import type { Experiment, Findings, Recommendation } from './findings';
 import type { Question } from './question';
 import { mayBeShortened } from './quiet-stretches';
 import type { Remedy } from './remedy';
 import { remediesFor } from './remedy-table';
-import { isSameRule, type Reason, reasonFor } from './rules';
 
 /** The budget is the work of this many replays, within the two bounds. */
 const BUDGET_REPLAYS = 28;
@@ -34,25 +27,22 @@ const MAX_BUDGET = 4_000_000;
 /** A run is too long if the budget does not cover this many replays. */
 const MIN_REPLAYS = 8;
 
-/** Other seeds are tried until the anomaly has recurred this often. A short run can afford more. */
-const MIN_RECURRENCES = 2;
-const MAX_RECURRENCES = 8;
-const RECURRENCES_WORK = 20_000;
-const MAX_SEEDS_PER_RECURRENCE = 4;
-/** The latest faults are tried before the settings without a rule, and any others after them. */
-const FIRST_FAULTS = 8;
-
-/** The usual remedies and the other seeds count for at most this share of the progress. */
-const FIRST_SHARE = 0.5;
+/** This many other seeds are tried: the larger number if a replay takes at most `SHORT_WORK`. */
+const MIN_SEEDS = 2;
+const MAX_SEEDS = 6;
+const SHORT_WORK = 5000;
 
 /** The answer shows a remedy and one alternative. */
 const MAX_REMEDIES = 2;
 
+/** Recommends the mildest variants. Their notes are left out, because those may be about a replay. */
 function withoutReplays(question: Question, status: Findings['status']): Findings {
-  const first = remediesFor(question).flat().slice(0, 1);
-  const remedies = first.map(({ change, ...advice }) =>
-    change ? { advice: advice.advice, price: change.price ?? '' } : advice,
-  );
+  const variants = remediesFor(question).flatMap((remedy) => remedy.slice(0, 1));
+  const remedies = variants.slice(0, MAX_REMEDIES).map(({ change, note: _, ...advice }) => ({
+    ...advice,
+    price: change?.price ?? advice.price ?? '',
+    design: change?.design,
+  }));
   return { status, seeds: { tried: 0, recurred: 0 }, experiments: [], remedies };
 }
 
@@ -65,6 +55,7 @@ export async function findRemedies(
   onProgress?: OnProgress,
   maxBudget = MAX_BUDGET,
 ): Promise<Findings> {
+  if (isLoadRequest(question.request)) return withoutReplays(question, 'generated');
   await prepareReplay(question.run.settings);
 
   // Traffic on other keys is most of a replay's work, and seldom decides what happens to the request.
@@ -145,20 +136,19 @@ function* withinBudget<Result>(steps: Steps<Result>): Steps<Result | undefined> 
 const contextOf = ({ results }: Replay, request: RequestId) => JSON.stringify(results.get(request)?.response?.context);
 
 class Search {
-  /** The other seeds that were tried. Those with which the anomaly recurred come first. */
-  private readonly seeds: number[] = [];
-  private recurred = 0;
-  private hasTriedSeeds = false;
-  /** The share of the work that is done. */
-  private done = 0;
-  private readonly experiments: Experiment[] = [];
-  private readonly usual: readonly Remedy[];
-  private readonly remedies: Recommendation[] = [];
+  /** The other seeds with which the anomaly recurred, and the number that were tried. */
+  private readonly recurrences: number[] = [];
+  private seedsTried = 0;
+  /** The replays that have been made, and about how many are needed. */
+  private replays = 0;
+  private expectedReplays = 1;
+  private readonly experiments = new Map<Change, Experiment>();
+  private readonly remedies: Remedy[number][] = [];
   /** Only what becomes of a write depends on what happens after its response. */
   private readonly followsFate: boolean;
   /** Later commands cannot affect the anomaly. */
   private readonly decidedAt: number;
-  private faultRole: Findings['faultRole'];
+  private needsNoFault = false;
 
   /**
    * `original` is the unchanged replay, whose quiet stretches may be shortened. `before` has the recorded times. `work`
@@ -174,81 +164,87 @@ class Search {
     private readonly onProgress: OnProgress | undefined,
   ) {
     const [anomaly] = before.anomalies;
-    this.usual = remediesFor(question);
     this.followsFate = before.op !== 'get' && anomaly !== 'unsuccessful' && anomaly !== 'siblings';
     this.decidedAt = this.followsFate || before.outcome === 'unanswered' ? endOfRun(order.run) : before.at;
   }
 
   *run(): Steps<Findings> {
     const { all, each } = faultChanges(this.order.run, this.decidedAt);
+    const isShort = this.work <= SHORT_WORK;
+    const seeds = isShort ? MAX_SEEDS : MIN_SEEDS;
+    const changes = MAX_REMEDIES + 1 + each.length;
+    this.expectedReplays = changes + seeds * (isShort ? 1 + changes : 2);
+
     this.report();
-    for (const remedy of this.usual) if (this.remedies.length < MAX_REMEDIES) yield* this.tryRemedy(remedy);
-    yield* withinBudget(this.trySeeds());
+    for (const remedy of remediesFor(this.question))
+      if (this.remedies.length < MAX_REMEDIES) yield* this.tryRemedy(remedy);
+    yield* withinBudget(this.trySeeds(seeds));
 
-    if (all === undefined) this.faultRole = 'absent';
-    else {
-      const { verdict } = yield* this.test(all);
-      if (verdict === 'same' || verdict === 'different' || verdict === 'lucky') this.faultRole = 'unneeded';
-    }
+    // Any change shifts the message delays. A long run spends replays on that only if the delays have mattered.
+    const checksAll = isShort || this.recurrences.length < this.seedsTried;
+    for (const { change } of this.remedies.slice(0, checksAll ? MAX_REMEDIES : 1))
+      if (change) yield* withinBudget(this.repeatWithSeeds(change));
 
-    const faults = each.length > 1 && this.faultRole === undefined ? each.map((change) => [change]) : [];
-    const settings = settingChanges(this.question, this.before.anomalies[0] === 'resurrected');
-    const likely = settings.filter((ladder) => ladder.some((change) => this.reasonIn(this.original, change)?.section));
-    const rest = settings.filter((ladder) => !likely.includes(ladder));
-    const ladders = [...likely, ...faults.slice(0, FIRST_FAULTS), ...rest, ...faults.slice(FIRST_FAULTS)];
+    if (all === undefined) return this.findings('finished');
+    const { verdict, relapses } = yield* this.testFault(all, checksAll);
+    this.needsNoFault = verdict === 'no-help' || Boolean(relapses);
 
-    const start = this.done;
-    for (const [i, ladder] of ladders.entries()) {
-      this.report(start + ((1 - start) * i) / ladders.length);
-      yield* this.climb(ladder);
-    }
+    if (each.length > 1 && !this.needsNoFault) for (const fault of each) yield* this.testFault(fault, checksAll);
     return this.findings('finished');
   }
 
-  /** Until the number of changes is known, each replay counts for the same small share. */
-  private report(done = Math.min(FIRST_SHARE, this.done + 1 / BUDGET_REPLAYS)): void {
+  private report(): void {
     const { spent, budget } = this.experimenter;
-    this.done = Math.max(this.done, done);
-    if (spent < budget) this.onProgress?.(Math.max(this.done, spent / budget), this.findings('running'));
+    const done = Math.max(this.replays / Math.max(this.expectedReplays, this.replays + 1), spent / budget);
+    if (spent < budget) this.onProgress?.(done, this.findings('running'));
   }
 
   /** Recommends the first variant that helps, or that cannot be replayed. */
   private *tryRemedy(remedy: Remedy): Steps<void> {
-    for (const { change, ...advice } of remedy) {
+    for (const variant of remedy) {
+      const { advice, change } = variant;
+      if (this.remedies.some((each) => each.advice === advice)) return;
+
       const experiment = change && (yield* this.test(change));
-      const isFound = experiment === undefined || hasHelped(experiment);
-      if (isFound) this.remedies.push({ ...advice, experiment });
+      const isFound = experiment === undefined || experiment.verdict === 'helped';
+      if (isFound) this.remedies.push(variant);
       this.report();
       if (isFound) return;
     }
   }
 
+  /** Leaving out a fault would seem to help against an outcome that is rare anyway, so other seeds must agree. */
+  private *testFault(fault: Change, checksSeeds: boolean): Steps<Experiment> {
+    const experiment = yield* this.test(fault);
+    if (experiment.verdict !== 'cause') return experiment;
+
+    const relapses = checksSeeds ? yield* withinBudget(this.repeatWithSeeds(fault)) : 0;
+    const isProven = relapses === 0 && this.recurrences.length >= Math.min(MIN_SEEDS, this.seedsTried);
+    const checked: Experiment = { ...experiment, relapses, verdict: isProven ? 'cause' : 'not-judged' };
+    this.experiments.set(fault, checked);
+    this.report();
+    return checked;
+  }
+
   private findings(status: Findings['status']): Findings {
     const end = endOfRun(this.order.run);
+    const remedies = this.remedies.map(
+      ({ change, ...advice }): Recommendation => ({
+        ...advice,
+        experiment: change && this.experiments.get(change),
+        design: change?.design,
+      }),
+    );
+
     return {
       status,
-      seeds: { tried: this.seeds.length, recurred: this.recurred },
-      experiments: [...this.experiments],
-      remedies: [...this.remedies],
-      usualAdvice: this.usual[0]?.[0]?.advice,
-      faultRole: this.faultRole,
+      seeds: { tried: this.seedsTried, recurred: this.recurrences.length },
+      experiments: [...this.experiments.values()],
+      remedies,
+      needsNoFault: this.needsNoFault,
       isShortened: this.original.run.commands.some(({ at }, i) => at < (this.order.run.commands[i]?.at ?? 0)),
       endsAt: end < endOfRun(this.question.run) ? end : undefined,
     };
-  }
-
-  /** A rule that applies to the original run too does not say why a change helped, and is left out. */
-  private reasonIn(replay: Replay, variation?: Variation): Reason | undefined {
-    const [anomaly] = this.before.anomalies;
-    const under = (run: Replay, change?: Variation) => {
-      const result = run.results.get(this.question.request);
-      return (
-        anomaly && result && reasonFor(anomaly, run, result, this.followsFate ? endOfRun(run.run) : result.at, change)
-      );
-    };
-
-    const found = under(replay, variation);
-    return found?.section && isSameRule(found, under(this.original)) ? undefined : found;
   }
 
   private pairWith(changed: Replay): ResultPair | undefined {
@@ -289,46 +285,40 @@ class Search {
 
   /** Returns undefined if the run's commands are impossible with this seed. */
   private *persistsWith(change: Variation, seed: number): Steps<boolean | undefined> {
+    this.replays++;
     const replay = yield* this.experimenter.varied(this.order, change, seed, () => !this.followsFate);
     return replay && this.persistsIn(replay, change);
   }
 
-  /** A remedy with a rule needs no other seeds, so they are tried only when they are first needed. */
-  private *trySeeds(): Steps<void> {
-    if (this.hasTriedSeeds) return;
-    this.hasTriedSeeds = true;
-
-    const wanted = Math.max(MIN_RECURRENCES, Math.min(MAX_RECURRENCES, Math.floor(RECURRENCES_WORK / this.work)));
-    for (let i = 1; i <= wanted * MAX_SEEDS_PER_RECURRENCE && this.recurred < wanted; i++) {
+  private *trySeeds(count: number): Steps<void> {
+    for (let i = 1; i <= count; i++) {
       const seed = this.question.run.seed + i;
       const recurs = yield* this.persistsWith({}, seed);
-      if (recurs) this.seeds.splice(this.recurred++, 0, seed);
-      else if (recurs === false) this.seeds.push(seed);
+      if (recurs) this.recurrences.push(seed);
+      if (recurs !== undefined) this.seedsTried++;
       this.report();
     }
   }
 
-  /** After a step that has helped, only one with a rule is worth its higher price. */
-  private *climb(ladder: Ladder): Steps<void> {
-    let isHelped = false;
-    for (const change of ladder) {
-      if (isHelped && !this.reasonIn(this.original, change)?.section) continue;
+  /** Repeats an experiment with the seeds that have the anomaly too. Returns how often it persists despite the change. */
+  private *repeatWithSeeds(change: Change): Steps<number> {
+    let relapses = 0;
+    for (const seed of this.recurrences) if (yield* this.persistsWith(change, seed)) relapses++;
 
-      const experiment = yield* this.test(change);
-      if (experiment.verdict === 'prevents') return;
-      isHelped ||= hasHelped(experiment);
-    }
+    const experiment = this.experiments.get(change);
+    if (experiment?.verdict === 'helped') this.experiments.set(change, { ...experiment, relapses });
+    return relapses;
   }
 
   private *test(change: Change): Steps<Experiment> {
-    const known = this.experiments.find((each) => each.change === change.name);
-    if (known) return known;
+    const { name, fault, plural, isEveryFault } = change;
+    const known = [...this.experiments.values()].find((each) => each.change === name);
+    if (known && known.verdict !== 'helped') return known;
 
     const outcome = (yield* withinBudget(this.outcomeOf(change))) ?? { verdict: 'untried' };
-    const blank = { reason: '', result: '', isTradeOff: false, price: '', isUsualPrice: false };
-    const { name, fault, plural, isEveryFault } = change;
+    const blank = { result: '', isTradeOff: false, price: '', isUsualPrice: false };
     const experiment = { change: name, fault, plural, isEveryFault, ...blank, ...outcome };
-    this.experiments.push(experiment);
+    this.experiments.set(change, experiment);
     return experiment;
   }
 
@@ -336,41 +326,23 @@ class Search {
     const { question, before } = this;
     const isFault = change.fault !== undefined;
 
-    // Only a setting that helps has to be replayed to the end, for its price.
+    // Only a remedy that helps has to be replayed to the end, for its price.
     const isEnough = (soFar: Replay) => !this.followsFate && (isFault || this.persistsIn(soFar, change));
+    this.replays++;
     const replay = yield* this.experimenter.varied(this.order, change, question.run.seed, isEnough);
     const pair = replay && this.pairWith(replay);
-    if (replay === undefined || pair === undefined) return { verdict: 'impossible' };
-    if (this.dependsOnGuess(replay)) return { verdict: 'ambiguous' };
-    if (change.goal && !(replay.situation && change.goal(replay.situation, pair))) return { verdict: 'unachieved' };
+    if (replay === undefined || pair === undefined || this.dependsOnGuess(replay)) return { verdict: 'not-judged' };
+    if (change.goal && !(replay.situation && change.goal(replay.situation, pair))) return { verdict: 'not-judged' };
+    if (this.persistsIn(replay, change)) return { verdict: 'no-help' };
 
     const { result } = pair;
-    const shown = this.firstDifference(replay, result);
-    const run = { ...replay.run, name: `Experiment: ${change.name}`, shown };
-    const found = isFault || change.action ? undefined : this.reasonIn(replay);
-    const reason = found?.section || change.isQuorum ? found : undefined;
-    const price = isFault ? '' : priceText(pair);
     const isTradeOff = before.outcome === 'ok' ? result.outcome !== 'ok' : result.anomalies.includes('stale');
-    const described = { run, price, isTradeOff, result: resultText(pair) };
-
-    if (this.persistsIn(replay, change)) {
-      if (keepsDeletedValue(pair) && result.anomalies[0] === 'siblings')
-        return { ...described, verdict: 'different', reason: 'with siblings, a delete needs the context of a read' };
-      if (!haveSameResponse(result, before)) return { ...described, verdict: 'different' };
-      return { verdict: 'same', run, ...(before.anomalies[0] === 'resurrected' && reason) };
-    }
-
-    const doubt = reason?.section ? undefined : yield* this.doubtAbout(change);
-    if (doubt !== undefined) return { verdict: doubt, run };
+    const described = { isTradeOff, result: resultText(pair) };
     if (isFault) return { ...described, verdict: 'cause' };
 
-    return {
-      ...described,
-      ...reason,
-      verdict: reason?.section ? 'prevents' : 'helped',
-      price: price || (change.price ?? ''),
-      isUsualPrice: price === '',
-    };
+    const run = { ...replay.run, name: `Experiment: ${change.name}`, shown: this.firstDifference(replay, result) };
+    const price = priceText(pair);
+    return { ...described, verdict: 'helped', run, price: price || (change.price ?? ''), isUsualPrice: price === '' };
   }
 
   /** Returns where to open a replay: at its first difference from the original, or the start of the request with that. */
@@ -382,13 +354,5 @@ class Search {
 
     const during = [...results.values()].findLast((each) => each.key === key && each.sentAt <= at && at <= each.at);
     return { at: labTime(Math.max(0, (during?.sentAt ?? at) - 1)), key, ...(during && { request: during.request }) };
-  }
-
-  /** Any change shifts the message delays, so it would seem to help against an outcome that is rare anyway. */
-  private *doubtAbout(change: Change): Steps<'lucky' | 'unproven' | undefined> {
-    yield* this.trySeeds();
-    if (this.recurred < Math.min(MIN_RECURRENCES, this.seeds.length)) return 'unproven';
-    for (const seed of this.seeds) if (yield* this.persistsWith(change, seed)) return 'lucky';
-    return undefined;
   }
 }

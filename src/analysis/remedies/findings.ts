@@ -8,59 +8,54 @@ import { countText, momentText } from '../../trace/text/units';
 import type { Answer } from '../../trace/why/answer';
 import { type DiagnosisKind, diagnose } from '../../trace/why/diagnosis';
 import { badlyLinkedNode } from '../../trace/why/obstacles';
+import type { Design } from '../comparison/comparison';
 import type { Change } from './changes';
-import { USE_COMPARE } from './question';
-import type { Advice } from './remedy';
-import type { Reason } from './rules';
+import type { Advice, Rule } from './remedy';
 
-const VERDICTS = {
-  prevents: 'What prevents it',
-  helped: 'What helped in the replay',
-  cause: 'Without the cause',
-  different: 'Another result, but no better',
-  same: 'No difference alone',
-  lucky: 'Helped only with some message delays',
-  unproven: 'Helped, but possibly by luck',
-  ambiguous: 'Not judged, because the run does not say which response supplied a context',
-  unachieved: 'Not replayed, because the replay did not achieve this',
-  impossible: 'Not tried, because another command would be impossible',
-  untried: 'Not tried within the budget',
-};
-
-export interface Experiment extends Reason, Pick<Change, 'plural' | 'isEveryFault'> {
+export interface Experiment extends Pick<Change, 'plural' | 'isEveryFault'> {
   readonly change: string;
   /** What it leaves out, such as "the partition". Undefined for any other change. */
   readonly fault: string | undefined;
-  /** `prevents`: the change helped, and its rule applies. */
-  readonly verdict: keyof typeof VERDICTS;
-  /** What the request then does. Empty unless the change helped or gave another result. */
+  /**
+   * `cause` is for a fault without which the anomaly is gone, and `helped` for a remedy. `not-judged`: the replay shows
+   * nothing, as when a command is impossible or an action misses its goal. `untried`: the budget ran out.
+   */
+  readonly verdict: 'cause' | 'helped' | 'no-help' | 'not-judged' | 'untried';
+  /** The number of other seeds with which the anomaly persisted despite the change. Undefined if none was tried. */
+  readonly relapses?: number | undefined;
+  /** What the request then does. Empty unless the change helped. */
   readonly result: string;
   /** Whether the request then fails instead of returning a wrong value, or the reverse. */
   readonly isTradeOff: boolean;
   /** What else got worse in that run or, if nothing did, what the change usually costs. */
   readonly price: string;
   readonly isUsualPrice: boolean;
-  /** The run that was tested, which opens where it first differs from the original. */
+  /** The run in which a remedy helped, which opens where it first differs from the original. */
   readonly run?: Run;
 }
 
 /** A usual remedy that helped in `experiment`, or that was not replayed. */
 export interface Recommendation extends Advice {
   readonly experiment?: Experiment | undefined;
+  readonly design?: Design | undefined;
 }
 
+const NOT_REPLAYED = {
+  generated: 'generated traffic sends other requests in a changed run',
+  'too-long': 'this run is too long',
+  'not-reproduced': 'the request ends differently in a replay, which has no page reloads or storage errors',
+};
+
 export interface Findings {
-  readonly status: 'running' | 'finished' | 'too-long' | 'not-reproduced';
+  readonly status: 'running' | 'finished' | keyof typeof NOT_REPLAYED;
   /** The other seeds that were tried without a change, and how many of them had the anomaly too. */
   readonly seeds: { readonly tried: number; readonly recurred: number };
   /** Of those that leave out faults, the first leaves out all. */
   readonly experiments: readonly Experiment[];
   /** In the order of the table of remedies. */
   readonly remedies: readonly Recommendation[];
-  /** The table's first remedy, whether or not it helped. */
-  readonly usualAdvice?: string | undefined;
-  /** Set if the run has no fault, or the anomaly also happens without any. */
-  readonly faultRole?: 'absent' | 'unneeded' | undefined;
+  /** Whether the anomaly also happens without any of the run's faults. */
+  readonly needsNoFault?: boolean;
   /** Whether the replays skipped quiet stretches. */
   readonly isShortened?: boolean;
   /** Whether the replays left out generated traffic on other keys. */
@@ -69,22 +64,14 @@ export interface Findings {
   readonly endsAt?: LabTime | undefined;
 }
 
-export const hasHelped = ({ verdict }: Experiment): boolean => ['cause', 'prevents', 'helped'].includes(verdict);
-
 const MAX_LISTED_CAUSES = 3;
-
-/** The changes with one verdict and result. Those of a line also have the same reason and price. */
-export interface Group {
-  readonly title: string;
-  readonly lines: readonly (readonly Experiment[])[];
-}
 
 interface RemedyText {
   readonly remedy: string;
   readonly price: string;
   /** What the client got in the replay. */
   readonly replayed?: string;
-  readonly rule?: Reason | undefined;
+  readonly rule?: Rule | undefined;
   readonly note?: string | undefined;
   readonly experiment?: Experiment | undefined;
   readonly canResolve?: boolean | undefined;
@@ -95,39 +82,37 @@ export interface FindingsText extends RemedyText {
   readonly faults: string;
   /** The next usual remedy, as a sentence. It may be empty. */
   readonly alternative: string;
-  /** All experiments but the remedy's. */
-  readonly groups: readonly Group[];
-  /** About the search. */
+  /** The first of the two remedies that Compare can run. */
+  readonly design: Design | undefined;
+  /** About the replays. */
   readonly notes: readonly string[];
 }
 
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 export function findingsText(findings: Findings, answer: Answer): FindingsText {
   const op = answer.request?.op ?? 'request';
-  const remedy = remedyText(findings, op);
-  const others = findings.experiments.filter((each) => each !== remedy.experiment);
-  const groups = Object.entries(VERDICTS).flatMap(([verdict, title]) => {
-    const own = others.filter((each) => each.verdict === verdict);
-    return [...groupBy(own, ({ result }) => result)].map(([result, alike]) => ({
-      title: result ? `${title} (the ${op} ${result})` : title,
-      lines: [...groupBy(alike, ({ reason, price }) => reason + price).values()],
-    }));
-  });
+  const [first, next] = findings.remedies;
+  const remedy = first ? recommendationText(first, findings, op) : noRemedyText(findings);
 
-  const faults = faultsText(findings, answer);
-  const [, next] = findings.remedies;
-  const alternative = next && !remedy.note?.includes(next.advice) ? alternativeText(next, op) : '';
-  return { faults, alternative, ...remedy, groups, notes: notesOf(findings) };
+  return {
+    ...remedy,
+    faults: faultsText(findings, answer),
+    alternative: next && !remedy.note?.includes(next.advice) ? alternativeText(next, op) : '',
+    design: first?.design ?? next?.design,
+    notes: notesOf(findings),
+  };
 }
 
 function alternativeText({ advice, experiment }: Recommendation, op: string): string {
   if (experiment === undefined) return sentence(`${advice} (not replayed)`);
-  return sentence(experiment.isTradeOff ? `${advice} (the ${op} ${experiment.result})` : advice);
-}
 
-const isComplete = ({ status, experiments }: Findings): boolean =>
-  status === 'finished' && experiments.every(({ verdict }) => verdict !== 'untried');
+  const limits = [
+    experiment.isTradeOff && `the ${op} ${experiment.result}`,
+    experiment.relapses && 'it helped only with some message delays',
+  ].filter(Boolean);
+  return sentence(limits.length > 0 ? `${advice} (${limits.join('; ')})` : advice);
+}
 
 /** These diagnoses name a fault, which is not repeated if it is the only cause. */
 const NAMING_A_FAULT: readonly (DiagnosisKind | undefined)[] = ['partition', 'entry-down', 'wrong-clock', 'copy-lost'];
@@ -151,7 +136,9 @@ function faultsText({ experiments, status }: Findings, answer: Answer): string {
   if (kind === 'all-copies-lost' || (isAboutLinks && badlyLinkedNode(answer))) return '';
 
   const [all, ...each] = experiments.filter(({ fault }) => fault !== undefined);
-  const causes = (each.length > 0 ? each : [all ?? []].flat()).filter((one) => hasHelped(one) && !one.isEveryFault);
+  const causes = (each.length > 0 ? each : [all ?? []].flat()).filter(
+    (one) => one.verdict === 'cause' && !one.isEveryFault,
+  );
   const isNamed = NAMING_A_FAULT.includes(kind);
   if (causes.length > 0)
     return isNamed && faultNames(causes).length === 1
@@ -177,10 +164,11 @@ function listed(names: readonly string[]): string {
   return joinWithAnd([...names.slice(0, MAX_LISTED_CAUSES), ...(more > 0 ? [`${more} more`] : [])]);
 }
 
-function recommendationText(recommendation: Recommendation, op: string): RemedyText {
-  const { advice, note, followUp, price, experiment, canResolve } = recommendation;
+function recommendationText(recommendation: Recommendation, findings: Findings, op: string): RemedyText {
+  const { advice, rule, note, followUp, price, experiment, canResolve } = recommendation;
   const common = {
     remedy: sentence(advice),
+    rule: note ? undefined : rule,
     note: [note, followUp].join(' ').trim() || undefined,
     experiment,
     canResolve,
@@ -190,55 +178,54 @@ function recommendationText(recommendation: Recommendation, op: string): RemedyT
 
   return {
     ...common,
-    replayed: `In the replay, the ${op} ${experiment.result}.`,
+    replayed: `In the replay, the ${op} ${experiment.result}.${doubtText(experiment, findings)}`,
     price: sentence(experiment.price || 'nothing got worse in the replay'),
-    rule: note ? undefined : experiment,
   };
 }
 
-function remedyText(findings: Findings, op: string): RemedyText {
-  const { status, remedies, experiments, usualAdvice } = findings;
-  if (remedies[0]) return recommendationText(remedies[0], op);
+function doubtText({ relapses }: Experiment, { seeds: { tried, recurred }, status }: Findings): string {
+  if (relapses)
+    return ` With other message delays, it did not help in ${relapses} of ${countText(recurred, 'replay')}.`;
+  return status === 'finished' && tried > 0 && recurred === 0 ? ' It helped in this replay, but possibly by luck.' : '';
+}
 
-  if (status === 'running') return { remedy: '', price: '' };
+const UNHELPFUL = {
+  'no-help': 'Did not help in a replay',
+  'not-judged': 'Could not be tested in a replay',
+  untried: 'Not tried within the budget',
+};
 
-  const note = usualAdvice && `The usual remedy, to ${usualAdvice}, was not shown to help.`;
-  const others = experiments.filter((each) => each.fault === undefined && hasHelped(each));
-  const experiment = others.find(({ isTradeOff }) => !isTradeOff) ?? others[0];
-  if (experiment) return recommendationText({ advice: experiment.change, experiment, ...(note && { note }) }, op);
+/** Returns a sentence for each reason why usual remedies are not recommended. */
+export const unhelpfulRemedies = ({ experiments }: Findings): readonly string[] =>
+  Object.entries(UNHELPFUL).flatMap(([verdict, title]) => {
+    const own = experiments.filter((each) => each.fault === undefined && each.verdict === verdict);
+    return own.length > 0 ? `${title}: ${own.map(({ change }) => change).join('; ')}.` : [];
+  });
 
-  const remedy = isComplete(findings)
-    ? 'No single change that was tried helps.'
-    : 'None so far: the search is unfinished.';
-  return { remedy, note, price: '' };
+function noRemedyText(findings: Findings): RemedyText {
+  if (findings.status === 'running') return { remedy: '', price: '' };
+
+  const tried = unhelpfulRemedies(findings);
+  if (tried.length === 0) return { remedy: 'None of the usual remedies applies.', price: '' };
+  return { remedy: 'None of the usual remedies was shown to help.', note: tried.join(' '), price: '' };
 }
 
 function notesOf(findings: Findings): readonly string[] {
-  const { status, seeds, experiments, isShortened, omitsTraffic, endsAt, faultRole } = findings;
-  if (status === 'too-long') return [`No change was tried, because this run is too long. ${USE_COMPARE}`];
-  if (status === 'not-reproduced')
-    return [
-      `No change was tried, because the request ends differently in a replay, which has no page reloads or storage errors. ${USE_COMPARE}`,
-    ];
+  const { status, seeds, experiments, isShortened, omitsTraffic, endsAt, needsNoFault } = findings;
+  if (status !== 'running' && status !== 'finished') return [`Nothing was replayed, because ${NOT_REPLAYED[status]}.`];
 
   const untried = experiments.filter(({ verdict }) => verdict === 'untried').length;
   const notes = [
-    faultRole === 'unneeded' && 'It also happens in a replay without any fault.',
+    needsNoFault && 'It also happens in a replay without any fault.',
     seeds.recurred < seeds.tried &&
       `This outcome depends on message delays: it recurred with ${seeds.recurred} of ${countText(seeds.tried, 'other seed')}.`,
     seeds.tried === 0 &&
       status === 'finished' &&
       'No other seed could be tried, so these results may depend on message delays.',
     isShortened && 'The replays skip the stretches in which nothing could happen, so their times are earlier.',
-    omitsTraffic && `The replays and their prices leave out the traffic on other keys. ${USE_COMPARE}`,
+    omitsTraffic && 'The replays and their prices leave out the traffic on other keys.',
     endsAt !== undefined && `The replays end at ${momentText(endsAt)}, so the prices leave out later requests.`,
-    untried > 0 && `The budget ran out with ${countText(untried, 'change')} left to try. ${USE_COMPARE}`,
+    untried > 0 && `The budget ran out with ${countText(untried, 'change')} left to try.`,
   ];
   return notes.filter((note) => typeof note === 'string');
 }
-
-export const reasonText = ({ reason, section }: Reason): string =>
-  reason && sentence(section ? reason : `not enough in general: ${reason}`);
-
-export const priceLabelOf = ({ price, isUsualPrice }: Experiment): string =>
-  price && `${isUsualPrice ? 'Usual price' : 'Price in this run'}: ${price}.`;

@@ -12,6 +12,7 @@ import type { ResultPair } from '../../trace/why/result-comparison';
 export interface Situation {
   readonly running: readonly NodeId[];
   readonly hasCuts: boolean;
+  readonly removed: readonly NodeId[];
   /** The home replicas that have the write that the original read missed, or are up to date. */
   readonly repaired: readonly NodeId[];
 }
@@ -29,6 +30,7 @@ export function situationOf(view: FactView, { key, request, writes }: Answer): S
   return {
     running: [...view.nodes.keys()].filter((node) => isResponsive(view, node)),
     hasCuts: view.links.cut.size > 0,
+    removed: [...view.ring.removed.keys()],
     repaired: homeReplicasOf(view, key).filter(isRepaired),
   };
 }
@@ -47,6 +49,11 @@ export const areRepaired =
   (nodes: readonly NodeId[]): Goal =>
   ({ repaired }) =>
     nodes.every((node) => repaired.includes(node));
+
+export const areRemoved =
+  (nodes: readonly NodeId[]): Goal =>
+  ({ removed }) =>
+    nodes.every((node) => removed.includes(node));
 
 export const isAnyRepaired: Goal = ({ repaired }) => repaired.length > 0;
 

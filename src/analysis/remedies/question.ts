@@ -1,7 +1,6 @@
 // What the experiments need to know about an answer to "why?".
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { isLoadRequest } from '../../base/load-request-ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { branchOf, withoutReloads } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
@@ -10,14 +9,20 @@ import { ringWaitCause } from '../../trace/facts/ring-wait';
 import { fateOfVersion } from '../../trace/facts/write-fate';
 import type { FactView } from '../../trace/views/views';
 import { type Answer, fatedWrites, hasAnomaly } from '../../trace/why/answer';
-import type { Diagnosis } from '../../trace/why/diagnosis';
-import { openingOf } from '../../trace/why/opening';
+import { type Diagnosis, diagnose } from '../../trace/why/diagnosis';
+
+/** A node that the client could have contacted, and whether it reached most of the home replicas. */
+interface Entry {
+  readonly node: NodeId;
+  readonly reachesMajority: boolean;
+}
 
 export interface Question {
   readonly answer: Answer;
   readonly diagnosis: Diagnosis | undefined;
-  /** The best other node that the client could have contacted, and whether it reached most of the home replicas. */
-  readonly otherEntry: { readonly node: NodeId; readonly reachesMajority: boolean } | undefined;
+  /** The best other entry node, and the best of those that were cut off from the client's. */
+  readonly otherEntry: Entry | undefined;
+  readonly otherSide: Entry | undefined;
   /** Whether a link was cut when the request was sent. */
   readonly hasCuts: boolean;
   /** The nodes that were down or paused then. */
@@ -44,8 +49,6 @@ export interface Question {
 /** The replays go on for at least this long, to show what a change costs later requests. */
 export const MIN_AFTERMATH_US = 10_000_000;
 
-export const USE_COMPARE = 'Compare replays the whole run with other settings.';
-
 /**
  * Resolves to undefined if nothing went wrong with the request, and to a message if it cannot be replayed. A lost write
  * is followed until `until`.
@@ -60,8 +63,6 @@ export async function questionOf(
 
   const { request, op, outcome, missed, quorum } = summary;
   const hasSucceeded = outcome === 'ok';
-  if (isLoadRequest(request))
-    return `No change was tried, because generated traffic sends other requests in a changed run. ${USE_COMPARE}`;
 
   const followsFate = op !== 'get' && hasSucceeded && fatedWrites(answer).length > 0;
   const at = followsFate ? until : answer.at;
@@ -71,12 +72,14 @@ export async function questionOf(
   const quorums = op === 'get' ? { r: quorum?.needed, w: smallest } : { r: undefined, w: quorum?.needed };
 
   const view = lab.trace.at(answer.at - summary.tookUs);
-  const { diagnosis } = openingOf(answer);
+  const diagnosis = diagnose(answer);
   const entry = diagnosis?.kind === 'entry-down' ? diagnosis.nodes[0] : summary.via;
+  const entries = otherEntriesOf(view, answer, entry);
   const situation = {
     answer,
     diagnosis,
-    otherEntry: otherEntryOf(view, answer, entry),
+    otherEntry: entries[0],
+    otherSide: entries.find(({ node }) => entry && isCutEitherWay(view, entry, node)),
     hasCuts: view.links.cut.size > 0,
     stopped: [...view.nodes.keys()].filter((node) => !isResponsive(view, node)),
     leaving: leavingNodes(view),
@@ -89,7 +92,7 @@ export async function questionOf(
     return { run, request, at, hasSucceeded, digests: values.map(({ digest }) => digest), ...quorums, ...situation };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
-    return `No change was tried. ${thrown.message}`;
+    return `No remedy was tried. ${thrown.message}`;
   }
 }
 
@@ -100,16 +103,16 @@ const leavingNodes = ({ ring }: FactView): Question['leaving'] =>
   }));
 
 /** Prefers a node that reaches more home replicas, then one in the client's datacenter, then a home replica. */
-function otherEntryOf(view: FactView, { rows }: Answer, entry: NodeId | undefined): Question['otherEntry'] {
+function otherEntriesOf(view: FactView, { rows }: Answer, entry: NodeId | undefined): readonly Entry[] {
   const home = rows.flatMap(({ node, isHome }) => (isHome ? node : []));
   const ownDc = entry && view.nodes.get(entry)?.dc;
-  const [best] = [...new Set([...home, ...view.ring.members.map(({ id }) => id)])]
+  return [...new Set([...home, ...view.ring.members.map(({ id }) => id)])]
     .filter((node) => node !== entry && isResponsive(view, node))
     .map((node) => ({
       node,
       reached: home.filter((replica) => isResponsive(view, replica) && !isCutEitherWay(view, node, replica)).length,
       isLocal: view.nodes.get(node)?.dc === ownDc,
     }))
-    .sort((a, b) => b.reached - a.reached || Number(b.isLocal) - Number(a.isLocal));
-  return best && { node: best.node, reachesMajority: 2 * best.reached > home.length };
+    .sort((a, b) => b.reached - a.reached || Number(b.isLocal) - Number(a.isLocal))
+    .map(({ node, reached }) => ({ node, reachesMajority: 2 * reached > home.length }));
 }

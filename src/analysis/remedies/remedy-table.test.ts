@@ -8,12 +8,13 @@ import { create, replay } from '../../lab/node-lab';
 import { parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import { anomalyOf } from '../../trace/story/anomaly-text';
+import { beatsOf } from '../../trace/story/story';
 import { quorumDiagramOf } from '../../trace/why/quorum-diagram';
 import { whyRequest } from '../../trace/why/why';
 import { answerText } from '../../trace/why/why-text';
+import { checkDesign } from '../comparison/designs';
 import { findRemedies } from './find-remedies';
 import { findingsText } from './findings';
-import { firstScreen } from './first-screen';
 import { type Question, questionOf } from './question';
 
 async function play(name: string) {
@@ -33,9 +34,13 @@ async function ask(name: string, request: string) {
     shown.add(findingsText(soFar, answer).remedy),
   );
 
-  const text = answerText(answer);
-  const screen = firstScreen(findingsText(findings, answer), text, quorumDiagramOf(answer));
-  return { ...screen, ...text, shown, experiments: findings.experiments };
+  return {
+    ...findingsText(findings, answer),
+    ...answerText(answer),
+    run: question.run,
+    shown,
+    experiments: findings.experiments,
+  };
 }
 
 it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
@@ -49,13 +54,13 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['false-suspicion', 'r2', /believed to be down.*Wait longer before suspecting a node/],
   ['just-healed', 'r2', /believed to be down.*\| Retry after.*returns “a”/],
   ['single-copy-down', 'r2', /only replica.*Restart n1.*returns “a”.*N=3/],
-  ['three-wipes', 'r2', /Every copy.*n1, n2 and n3.*backup.*not replayed.*No quorum helps/, /^(?!.*≤)/],
+  ['three-wipes', 'r2', /Every copy.*n1, n2 and n3.*backup.*not replayed.*No quorum helps/],
   ['no-context', 'r3', /“updated” had no context.*\| Read first.*returns “updated”/, /^(?!.*dropped)/],
   ['cp-conflict', 'r3', /after the client’s read.*\| Read again.*succeeds/],
-  ['missed-write', 'r3', /need not overlap.*\| Repair n\d.*R=2 and W=2/, /anti-entropy on: ;/],
+  ['missed-write', 'r3', /need not overlap.*\| Repair n\d.*R=2 and W=2/],
   ['union-merge', 'r4', /built-in merge.*compares both sides with their ancestor/],
-  ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/, /sloppy[^;]*or their fallbacks/],
-  ['each-quorum', 'r2', /W=local_quorum/, /W=quorum: [^|]*reads with R=local_quorum can miss it/],
+  ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/],
+  ['each-quorum', 'r2', /W=local_quorum/],
   ['four-crashes', 'r1', /Four of five nodes were down.*crashes of n1, n2, n3 and n4.*Restart/],
   ['unfinished-write', 'r5', /not rolled back.*Retry the write.*returns “v1”/],
   ['hint-limit', 'r2', /n4 had a full hint store.*hints drain/],
@@ -65,7 +70,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
     /n3’s clock was 4 s behind.*\| Correct n3’s clock.*Also repeat the discarded write/,
     /^(?!.*“queued” is dropped)/,
   ],
-  ['both-copies-removed', 'r2', /only copies.*n1 and n2.*removed.*Restart n1.*returns “a”/, /^(?!.*PR \+ PW)/],
+  ['both-copies-removed', 'r2', /only copies.*n1 and n2.*removed.*Restart n1.*returns “a”/],
   ['plain-clocks', 'r9', /false siblings.*dotted version vectors/],
   ['conflict-with-small-clocks', 'r4', /had not seen “cup”.*\| Read the siblings/],
   ['entry-and-replica-down', 'r2', /n3, was down, and n2 was down, which left too few.*Restart n2 and n3/],
@@ -79,7 +84,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
     'r2',
     /only copy left was on n2, which was down.*Restart n2, and repair n1.*returns “entry”.*R=\d \(the get fails instead\)/,
   ],
-  ['local-read-after-wipes', 'r5', /R=each_quorum.*a replica that has lost its disk still counts/],
+  ['local-read-after-wipes', 'r5', /R=each_quorum/],
   ['cp-lost-coordinator', 'r1', /forwarded to.*\| Read through a live replica.*succeeds.*Restart/],
   [
     'fast-clock-then-overwrite',
@@ -93,37 +98,68 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['retry-through-dead-node', 'r4', /Retry the write through a live node.*returns “v2”/],
   ['lost-delete', 'r3', /\| Delete the key again.*returns no value.*Use W=2/],
   ['clock-corrected', 'r4', /^(?!.*(Correct n1|clock change)).*timestamp is still .* ahead.*\| Repeat the discarded/],
-  ['overload-rule', 'r1', /Add capacity/, /unlimited service rate: ;/],
-  ['region-returns', 'r3', /no hint was made.*\| Let the replicas in west catch up.*returns “paid”/],
+  ['overload-rule', 'r1', /Add capacity/],
+  ['region-returns', 'r3', /nothing had repaired them.*\| Let the replicas in west catch up.*returns “paid”/],
   ['being-replaced', 'r2', /\| Restart n2\..*succeeds.*The replacement of n1 waits for n2/],
   ['hint-resurrects', 'r4', /n4 still had the deleted value as a hint.*no hint is left/],
   ['client-retry', 'r4', /A retry duplicated the put/],
   ['stall', 'r2', /\| Retry when the pauses are over.*succeeds.*why n2 and n3 stalled/],
   ['removal-against-edit', 'r4', /merge gave up.*one side removed the item .*pen.* and the other edited it/],
-])('advises on %s, %s', async ([name, request, screen, others = /./]) => {
-  const { outcome, gist, faults, remedy, replayed, rule, note, alternative, shown, experiments } = await ask(
-    name,
-    request,
-  );
+  ['stuck-removal', 'r2', /\| Give up n1, n4 and n5: remove them a second time.*succeeds.*\| Restart n1\.$/],
+  ['past-grace', 'r3', /\| Wipe n3 before it restarts, because it was down for longer than the grace period/],
+  ['former-member', 'r4', /\| Wipe n3 before it restarts/],
+  ['truncated-clock', 'r6', /clock limit of 10.*a clock within the limit is not truncated/],
+  ['dead-coordinator', 'r2', /forwarded to n1.*\| Read through a live replica/],
+  ['other-side', 'r2', /W=local_quorum/, /other side, such as n3/],
+])('advises on %s, %s', async ([name, request, screen, others = /^/]) => {
+  const { outcome, gist, faults, remedy, replayed, rule, note, alternative, shown, experiments, design, run } =
+    await ask(name, request);
 
   expect([outcome, gist, faults, remedy, replayed, rule?.reason, note, alternative].join(' | ')).toMatch(screen);
-  expect(experiments.map(({ change, reason, price }) => `${change}: ${reason}; ${price}`).join(' | ')).toMatch(others);
+  expect(experiments.map(({ change, price }) => `${change}: ${price}`).join(' | ')).toMatch(others);
   expect([...shown].filter(Boolean)).toEqual([remedy]);
-  expect(experiments.map(({ reason }) => reason).join()).not.toContain('as long as');
+  expect(checkDesign(run, design ?? {}).accepted).toBe(true);
 });
 
-it('opens the replay of a confirmed purge before the original purge, and keeps the exception of last-write-wins', async () => {
+it('opens the replay of a confirmed purge before the original purge', async () => {
   const [purge] = (await play('early-purge')).events({ kind: 'TombstoneReaped' });
-  const { experiment, rule } = await ask('early-purge', 'r3');
+  const { experiment } = await ask('early-purge', 'r3');
 
   expect(experiment?.run?.shown?.at).toBeGreaterThan(10_000_000);
   expect(experiment?.run?.shown?.at).toBeLessThan(purge?.at ?? 0);
-  expect(rule?.conditions).toMatchObject({ lostDisks: 0, clocksAgree: true });
 });
 
-it('does not claim that W=2 keeps a write from last-write-wins', async () => {
-  const { rule } = await ask('durability-rule', 'r1');
-  expect(rule).toMatchObject({ reason: 'a write waits for 2 copies', conditions: { isNotDiscarded: true } });
+it.each([
+  ['durability-rule', 'r1', { config: { w: 2 } }],
+  ['local-majorities', 'r3', { quorum: 'each_quorum' }],
+  ['early-purge', 'r3', { config: { tombstoneReap: 'confirmed' } }],
+  ['dead-entry-node', 'r2', undefined],
+])('gives Compare the setting or quorum that helps in %s', async (name, request, expected) => {
+  const { design } = await ask(name, request);
+  expect({ design }).toMatchObject({ design: expected });
+});
+
+it.each([
+  ['former-member', 'r4'],
+  ['replaced-later', 'r3'],
+])(
+  'in %s, the former member missed the delete and restarted, and the newcomer missed nothing',
+  async (name, request) => {
+    const { rows } = answerText(whyRequest((await play(name)).trace, requestId(request)) ?? expect.unreachable());
+    const historyOf = (node: string) => JSON.stringify(rows.find(({ nodes }) => nodes.join() === node)?.sentences);
+
+    expect(historyOf('n3')).toMatch(/Missed the delete.*Restarted/);
+    expect(historyOf('n5')).not.toMatch(/Missed/);
+  },
+);
+
+it('blames a truncated clock for false siblings, and not the client', async () => {
+  const lab = await play('truncated-clock');
+  const story = beatsOf(lab.events()).map(({ text }) => text);
+  const { writes } = answerText(whyRequest(lab.trace, requestId('r6')) ?? expect.unreachable());
+
+  expect(story.join('\n')).toContain('“v4” descends from “v1”, but a truncated clock hides that');
+  expect([...story, ...writes.map(({ text }) => text)].join('\n')).not.toMatch(/without having (read|seen)/);
 });
 
 it('saves a client’s remedy as a run that can be continued', async () => {

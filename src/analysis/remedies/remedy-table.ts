@@ -22,23 +22,26 @@ import {
   retry,
   retryElsewhere,
   retryWrite,
+  unblockRing,
   withRepairs,
 } from './action-remedies';
 import { waitAfter } from './actions';
 import { isRingSettled } from './goals';
 import type { Question } from './question';
 import { adding, type Remedy } from './remedy';
-import { recoverLoss, repair, repairLostCopies, withCatchUp } from './repair-remedies';
+import { recoverLoss, repair, repairLostCopies, wipeOutdatedNodes, withCatchUp } from './repair-remedies';
 import {
   confirmedPurges,
   homeMajorities,
-  levels,
   localMajorities,
   lowerToMajority,
   majorities,
   reachableQuorum,
+  readAll,
+  readEverywhere,
   setting,
   threeReplicas,
+  writeEverywhere,
 } from './setting-remedies';
 
 const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
@@ -63,31 +66,15 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   ],
 
   'small-quorums': (_, q) =>
-    withCatchUp(q, [
-      withHealing(q, [
-        ...localMajorities(q),
-        ...majorities(q),
-        ...homeMajorities(q),
-        ...levels(q, { r: q.run.settings.n }),
-      ]),
-    ]),
+    withCatchUp(q, [withHealing(q, [...localMajorities(q), ...majorities(q), ...homeMajorities(q), ...readAll(q)])]),
   'fallback-counted': (_, q) => withCatchUp(q, [homeMajorities(q), heal(q)]),
   'local-quorums': (_, q) =>
-    withCatchUp(q, [
-      ...[
-        [...levels(q, { r: 'each_quorum' }), ...levels(q, { pr: 'each_quorum', pw: 'local_quorum' })],
-        levels(q, { w: 'each_quorum' }),
-      ].map((remedy) => withHealing(q, remedy)),
-      heal(q),
-    ]),
+    withCatchUp(q, [withHealing(q, readEverywhere(q)), withHealing(q, writeEverywhere(q)), heal(q)]),
   'unfinished-write': ({ write }, q) => [
     write.reported ? retryWrite(q, write) : [],
     setting(q, 'cp', 'use cp, whose reads copy their result to a majority'),
   ],
-  'copy-lost': (diagnosis, q) => [
-    repairLostCopies(diagnosis, q),
-    [...majorities(q), ...levels(q, { r: q.run.settings.n })],
-  ],
+  'copy-lost': (diagnosis, q) => [repairLostCopies(diagnosis, q), [...majorities(q), ...readAll(q)]],
   'all-copies-lost': recoverLoss,
   'replicas-moved': (_, q) => [
     repair(
@@ -99,9 +86,11 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
     majorities(q),
   ],
   'early-purge': (diagnosis, q) =>
-    [confirmedPurges(diagnosis, q), setting(q, 'grace', 'lengthen the grace period, and repair within it')].map(
-      (remedy) => adding({ followUp: 'Also delete this key again.' }, remedy),
-    ),
+    [
+      confirmedPurges(diagnosis, q),
+      wipeOutdatedNodes(diagnosis, q),
+      setting(q, 'grace', 'lengthen the grace period, and repair within it'),
+    ].map((remedy) => adding({ followUp: 'Also delete this key again.' }, remedy)),
   'old-backup': () => [
     [
       {
@@ -118,8 +107,14 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   },
   'replicas-down': ({ nodes }, q) =>
     isDatacenterOutage(nodes, q)
-      ? [lowerToMajority(q), restart(q)]
-      : [restart(q), threeReplicas(q), lowerToMajority(q), setting(q, 'peerToPeer', 'let any replica coordinate')],
+      ? [lowerToMajority(q), restart(q), unblockRing(q)]
+      : [
+          restart(q),
+          unblockRing(q),
+          threeReplicas(q),
+          lowerToMajority(q),
+          setting(q, 'peerToPeer', 'let any replica coordinate'),
+        ],
   'entry-down': (_, q) => [otherNode(q), restartEntry(q)],
   'coordinator-lost': (_, q) => [
     [...retryElsewhere(q), ...retry(q, 2 * q.run.settings.suspectAfterMs, 'the failure is detected')],
@@ -135,6 +130,7 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   ],
   rebuilding: (_, q) => [
     restore(q, ', so that the rebuild can finish'),
+    unblockRing(q),
     retry(q, repairMs(q), 'the rebuild has finished'),
   ],
   'slow-replicas': (_, q) => [

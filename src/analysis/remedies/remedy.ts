@@ -2,10 +2,17 @@
 import type { Change } from './changes';
 import type { Question } from './question';
 
+/** Why a remedy works. It promises nothing: `section` is the anchor of the rule and its conditions in docs/semantics.md. */
+export interface Rule {
+  readonly reason: string;
+  readonly section: string;
+}
+
 export interface Advice {
   /** An imperative, without its capital and full stop. */
   readonly advice: string;
-  /** A sentence that is shown in place of a rule. */
+  readonly rule?: Rule;
+  /** A sentence that is shown in place of the rule. */
   readonly note?: string;
   /** A sentence about what remains to be done, which is not replayed. */
   readonly followUp?: string;
@@ -23,6 +30,9 @@ export type Remedy = readonly Variant[];
 
 export const adding = (fields: Partial<Advice>, remedy: Remedy): Remedy =>
   remedy.map((each) => ({ ...each, ...fields }));
+
+export const because = (reason: string, section: string, remedy: Remedy): Remedy =>
+  adding({ rule: { reason, section } }, remedy);
 
 /** The quorum that the request used. */
 export const optionOf = ({ answer }: Question) => (answer.request?.op === 'get' ? 'r' : 'w');

@@ -2,13 +2,13 @@
 import type { NodeId } from '../../base/ids';
 import type { Command } from '../../cluster/conductor/commands/command';
 import { agree } from '../../trace/story/statements/wording';
-import type { MissReason } from '../../trace/why/answer';
+import { type Clause, type MissReason, subjectOf } from '../../trace/why/answer';
 import { type Diagnosis, nodesBehind } from '../../trace/why/diagnosis';
 import { act, namedNodes, repairMs, repeatWrite } from './action-remedies';
-import { type Action, precede, waitAfter } from './actions';
+import { type Action, precede, waitAfter, wipeBeforeRestart } from './actions';
 import { areRepaired, type Goal, isAnyRepaired } from './goals';
 import type { Question } from './question';
-import type { Remedy } from './remedy';
+import { because, type Remedy } from './remedy';
 import { largerWriteQuorum, moreCopies } from './setting-remedies';
 
 const REPAIR_PRICE = 'the repair takes time and bandwidth';
@@ -63,9 +63,9 @@ const OUTAGES: readonly MissReason[] = ['down', 'paused', 'stopped', 'skipped', 
 /** Adds the repair of the replicas that missed a write to the remedies for a stale read. After an outage, it is first. */
 export function withCatchUp(q: Question, remedies: readonly Remedy[]): readonly Remedy[] {
   const { lags } = q.answer;
-  if (lags.length === 0 || (q.hasCuts && lags.some(({ because }) => because === 'cut'))) return remedies;
+  if (lags.length === 0 || (q.hasCuts && lags.some((lag) => lag.because === 'cut'))) return remedies;
 
-  const isOutage = lags.every(({ because }) => OUTAGES.includes(because));
+  const isOutage = lags.every((lag) => OUTAGES.includes(lag.because));
   return isOutage ? [catchUp(q), ...remedies] : [...remedies, catchUp(q)];
 }
 
@@ -121,4 +121,31 @@ export function recoverLoss(diagnosis: Diagnosis<'all-copies-lost'>, q: Question
   const again = repeatWrite(q, write.request, 'delete the key again', 'the value can be read until then');
   const prevention = largerWriteQuorum(diagnosis, q);
   return isRead ? [again, prevention] : [prevention, again];
+}
+
+/** Applies to the nodes that kept a deleted value, as a replica or as a hint, while they were down beyond the grace period. */
+export function wipeOutdatedNodes({ hintHolders }: Diagnosis<'early-purge'>, { answer }: Question): Remedy {
+  const missedDelete = (clause: Clause) =>
+    clause.kind === 'missed' && clause.because === 'down' && clause.version.digest === undefined;
+
+  const outages = answer.rows.flatMap(({ node, clauses }) => {
+    const down = clauses.find(
+      (each) => missedDelete(each) || (hintHolders.includes(node) && subjectOf(each) === 'down'),
+    );
+    const restart = down && clauses.find((each) => each.at > down.at && subjectOf(each) === 'restarted');
+    const isTooLong = down && restart && restart.at - down.at > 1000 * answer.rules.tombstoneGraceMs;
+    return isTooLong ? [[node, down.at] as const] : [];
+  });
+  const nodes = outages.map(([node]) => node);
+  if (nodes.length === 0) return [];
+
+  const advice = `wipe ${namedNodes(nodes)} before ${agree(nodes, 'it restarts', 'they restart')}, because ${agree(nodes, 'it was', 'they were')} down for longer than the grace period`;
+  const change = {
+    name: advice,
+    action: wipeBeforeRestart(new Map(outages)),
+    price: 'a wiped node must get its data again',
+  };
+  return because('an empty disk has no deleted value to bring back', 'purging-after-the-grace-period', [
+    { advice, change },
+  ]);
 }

@@ -121,8 +121,8 @@ it.each<[DesignTask, string[], number, RegExp]>([
     1,
     /"outcome":"The put needed W=3, but n3 was down.*"Only when n3 had timed out.*"n3"[^}]*timed out.*Down since/,
   ],
-  [CART, ['strict (no fallbacks)', 'siblings', '2'], 0, /Cut off from.*the others cannot count/],
-  [CART, ['sloppy (fallbacks with hinted handoff)', 'last-write-wins', '2'], 1, /was discarded.*Last-write-wins/],
+  [CART, ['strict (no fallbacks)', 'siblings', '2'], 0, /A partition separated.*Cut off from/],
+  [CART, ['sloppy (fallbacks with hinted handoff)', 'last-write-wins', '2'], 1, /was discarded.*last-write-wins/],
   [REGIONS, ['one'], 0, /R \+ W ≤ N \(1 \+ 1 ≤ 9\)/],
   [REGIONS, ['quorum'], 1, /[RW]=5, and the last response came from n\d in \w+ after 1\d\d.*"after 1\d\d/],
 ])('a missed limit has a cause (%#)', { tags: 'long' }, async (task, labels, index, expected) => {

@@ -77,8 +77,8 @@ it.each([
 });
 
 it.each([
-  ['n3', 'n1', 'n2 counted as a fallback for the read'],
-  ['n1', 'n3', 'n2 counted as a fallback for the write'],
+  ['n3', 'n1', 'The read counted the fallback n2'],
+  ['n1', 'n3', 'The write counted the fallback n2'],
 ])('the feedback names the quorum that used a fallback (put via %s, get via %s)', (writer, reader, expected) => {
   const work = workOf(getExercise('strict-and-stale'), [
     [1000, put('phone', 'cart:alice', 'old')],

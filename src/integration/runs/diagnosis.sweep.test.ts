@@ -74,6 +74,9 @@ it.each<[string, DiagnosisKind]>([
   ['stopped-holder', 'copy-lost'],
   ['three-wipes', 'all-copies-lost'],
   ['unfinished-write', 'unfinished-write'],
+  ['truncated-clock', 'truncated-clock'],
+  ['former-member', 'early-purge'],
+  ['replaced-later', 'early-purge'],
 ])('the referee accepts what is said of %s, with the diagnosis %s', async (name, kind) => {
   const { answers, utterances } = await hear(fixture(name));
   expect(answers.map((answer) => diagnose(answer)?.kind)).toContain(kind);

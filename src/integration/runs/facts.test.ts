@@ -150,8 +150,8 @@ it('does not say where a write is stored once an untraced load may have replaced
 });
 
 it.each([
-  ['plain', 'siblings share one clock'],
-  ['dotted', 'only the versions in its context'],
+  ['plain', 'Plain version vectors made false siblings'],
+  ['dotted', 'had not seen “b”, so both are kept'],
 ] as const)('explains siblings by the rule of %s clocks', async (versioning, rule) => {
   const { last, trace } = await play({ versioning }, [put('a', ANN), put('b'), put('c', ANN)]);
   const answer = whyRequest(trace, last.request);
@@ -167,13 +167,13 @@ it.each<Row<RegExp>>([
     'a fallback in the read, with R + W = N + 1',
     SLOPPY,
     [isolate('n3', 'n5'), put('a', { pw: 2 }), get({ via: 'n3' })],
-    /n5 counted as a fallback for the read/,
+    /The read counted the fallback n5/,
   ],
   [
     'a fallback in the write',
     SLOPPY,
     [isolate('n1', 'n4'), put('a'), get({ via: 'n2' })],
-    /n4 counted as a fallback for the write/,
+    /The write counted the fallback n4/,
   ],
   [
     'small quorums, although a later write lost to it',
@@ -188,7 +188,7 @@ it.each<Row<RegExp>>([
     'delivered hints',
     SLOPPY,
     [...HINTS_DELIVERED, isolate('n4', 'n5'), get({ via: 'n4' })],
-    /n4 and n5 counted as fallbacks for the read[\s\S]*n4 .*Delivered and deleted the hint/,
+    /The read counted the fallbacks n4 and n5[\s\S]*n4 .*Delivered and deleted the hint/,
   ],
   [
     'new home replicas',

@@ -46,7 +46,7 @@ describe('anomaly detection for successful requests', () => {
     await lab.get('k', { via: others[0] ?? '', all: true });
     const last = anomalies(lab).at(-1);
     expect(last?.label).toBe('stale');
-    expect(whyLast(lab)).toMatch(/^[^≤]*counted as fallbacks[^≤]*$/);
+    expect(whyLast(lab)).toMatch(/^[^≤]*counted the fallbacks[^≤]*$/);
     await lab.close();
   });
 

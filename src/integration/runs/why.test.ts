@@ -65,7 +65,7 @@ it('a conflict in cp is explained by its context, and not as a compare-and-set',
   const { request } = await phone.put('cart', 'cup');
 
   const answer = whyRequest(lab.trace, request);
-  expect(answer && answerText(answer).opening).toContain('a write whose context is out of date is rejected');
+  expect(answer && answerText(answer).gist).toContain('cp rejects an outdated context');
   await lab.close();
 });
 

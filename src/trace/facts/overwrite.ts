@@ -26,6 +26,29 @@ export const isLateRepeatOver = ({ late }: VersionNode, other: VersionNode): boo
 export const descendsFrom = (one: VersionNode, other: VersionNode): boolean =>
   covers(one.context, other.dot) || one.overwrote?.includes(other.id) === true;
 
+/** Returns the versions that a context covers, directly or through their own contexts. `versions` has the oldest first. */
+export function ancestorsOf(context: VersionNode['context'], versions: readonly VersionNode[]): readonly VersionNode[] {
+  const found: VersionNode[] = [];
+  for (const version of versions.toReversed())
+    if (covers(context, version.dot) || found.some((later) => covers(later.context, version.dot))) found.push(version);
+  return found;
+}
+
+/** Returns the ancestors of a write whose entries a replica has dropped from the key's clock (rule 14). */
+export function forgottenAncestors(
+  { versions }: { readonly versions: VersionsView },
+  key: string,
+  write: VersionNode,
+): readonly VersionNode[] {
+  const known = versions.get(key);
+  const dropped = known?.notes.flatMap((note) => (note.kind === 'truncated' ? note.dropped : [])) ?? [];
+  if (known === undefined || dropped.length === 0) return [];
+
+  return ancestorsOf(write.context, [...known.versions.values()]).filter(({ dot }) =>
+    dropped.some((entry) => covers([entry], dot)),
+  );
+}
+
 /**
  * Returns the version that a new last-write-wins write replaces knowingly, if any. Of the versions that its context
  * covers, its client has read only the one with the highest timestamp.

@@ -5,7 +5,7 @@ import type { UnmetCondition } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
 import { isResponsive, obstacleBetween } from '../facts/faults';
-import { isSameWrite } from '../facts/overwrite';
+import { forgottenAncestors, isSameWrite } from '../facts/overwrite';
 import { keyStateOf } from '../facts/replicas';
 import {
   findBackwardRead,
@@ -189,7 +189,16 @@ export function explainSiblings(
   const [later, ...earlier] = siblings
     .flatMap(({ dot }) => facts.write(key, dot) ?? [])
     .sort((a, b) => b.mintedAt - a.mintedAt);
-  const concurrent = earlier.filter(({ dot }) => later !== undefined && !covers(later.context, dot));
+  const forgotten = later ? forgottenAncestors(facts.view, key, later) : [];
+  const concurrent = earlier.filter(
+    (other) => later !== undefined && !covers(later.context, other.dot) && !forgotten.includes(other),
+  );
+  const ancestor = earlier.find((other) => forgotten.includes(other));
+  if (later && ancestor && concurrent.length === 0) {
+    const versions = { later: facts.name(key, later), ancestor: facts.name(key, ancestor) };
+    return [caution({ kind: 'siblings-from-truncation', ...versions }, nodes)];
+  }
+
   const ofOthers = concurrent.filter((other) => !isSameWrite(other, later));
   const unanswered = ofOthers.find((other) => later !== undefined && facts.wasUnanswered(other, later));
   const unseen = unanswered ?? ofOthers.find(({ value }) => value !== undefined) ?? ofOthers[0] ?? concurrent[0];
@@ -244,8 +253,9 @@ export function explainReplacement(
   if (previous === undefined || previous.merged !== undefined) return undefined;
 
   const write = facts.write(key, minted.dot);
+  const forgotten = write ? forgottenAncestors(facts.view, key, write) : [];
   const others = keyStateOf(facts.view, key).siblings.filter(
-    ({ dot, request }) => request !== minted.request && !covers(context, dot),
+    (other) => other.request !== minted.request && !covers(context, other.dot) && !forgotten.includes(other),
   );
   if (write && others.some((other) => facts.wasUnanswered(other, write))) return undefined; // the siblings are explained
 

@@ -51,6 +51,7 @@ const CONFLICTS: Kinds = [
   'siblings-explained',
   'siblings-stored',
   'siblings-from-retry',
+  'siblings-from-truncation',
   'duplicate-survives',
   'read-siblings',
   'read-survivor',

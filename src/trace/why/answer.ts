@@ -203,7 +203,7 @@ export interface RequestSummary {
     | undefined;
 }
 
-/** What the opening sentences need to know about the cluster. */
+/** What the diagnosis needs to know about the cluster. */
 export type Rules = Pick<
   Settings,
   | 'n'
@@ -214,7 +214,6 @@ export type Rules = Pick<
   | 'hintedHandoff'
   | 'tombstoneGraceMs'
   | 'tombstoneReap'
-  | 'replicaTimeoutMs'
 > & { readonly members: number };
 
 /** A load that was running, and that the request belongs to or waited behind. */

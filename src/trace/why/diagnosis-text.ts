@@ -1,16 +1,15 @@
-// Words a diagnosis as the cause on the first screen of the answer to "why?".
+// Words a diagnosis as the cause in the answer to "why?".
 import { groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import { skewText } from '../story/statements/fate-statements';
 import { mergeFailureText } from '../story/statements/response-statements';
-import { MAX_NAMED_VERSIONS, quorumText, versionsText, writeText } from '../story/statements/terms';
+import { MAX_NAMED_VERSIONS, type Named, quorumText, versionsText, writeText } from '../story/statements/terms';
 import { agree, nodesText } from '../story/statements/wording';
 import { timeSpanText } from '../text/units';
-import type { Answer, Lag, MissReason, Write } from './answer';
+import type { Answer, Lag, MissReason, Rules, Write } from './answer';
 import { type Diagnosis, type DiagnosisTable, lookUp, nodesBehind } from './diagnosis';
 import { badlyLinkedNode, endOfCopy, LOSSES } from './obstacles';
-import { itemsText, mergeName, operationText } from './opening';
 
 type Nodes = readonly NodeId[];
 
@@ -28,6 +27,20 @@ function unmergedText({ unmerged }: Answer): string {
   return ` The merge gave up on the siblings, because ${why}.`;
 }
 
+const operationText = (version: Named): string =>
+  version.digest === undefined ? 'the delete' : `the put of ${version.text}`;
+
+const mergeName = (functionName: string | undefined): string =>
+  functionName === undefined ? 'The built-in merge' : `The merge function${functionName && ` “${functionName}”`}`;
+
+const MAX_ITEMS = 3;
+
+export const itemsText = (items: readonly string[]): string =>
+  joinWithAnd([
+    ...items.slice(0, MAX_ITEMS).map((item) => `“${item}”`),
+    ...(items.length > MAX_ITEMS ? [`${items.length - MAX_ITEMS} more`] : []),
+  ]);
+
 const ABSENCES: Partial<Record<MissReason, string>> = {
   down: ' while down',
   paused: ' while paused',
@@ -35,7 +48,7 @@ const ABSENCES: Partial<Record<MissReason, string>> = {
 };
 
 /** REQUIRES: the lags have the same reason, and their hints the same state. */
-function lagText(lags: readonly Lag[]): string {
+function lagText(lags: readonly Lag[], { hintedHandoff }: Rules): string {
   const [{ because, hint }] = lags as [Lag];
   const nodes = lags.map(({ node }) => node);
   const holders = [...new Set(lags.flatMap(({ holder }) => holder ?? []))].sort();
@@ -45,13 +58,13 @@ function lagText(lags: readonly Lag[]): string {
 
   if (hint === 'pending') return `${miss}, and ${hints} ${agree(nodes, 'was', 'were')} still on ${nodesText(holders)}.`;
   if (hint === 'expired') return `${miss}, ${hints} expired, ${unrepaired}.`;
-  return `${miss}, ${hint === 'never-made' ? 'no hint was made, ' : ''}${unrepaired}.`;
+  return `${miss}, ${hint === 'never-made' && hintedHandoff ? 'no hint was made, ' : ''}${unrepaired}.`;
 }
 
 /** Says why the replicas that served a stale read were still behind, before the reason why they were enough. */
-function afterLags({ lags }: Answer, text: string): string {
+function afterLags({ lags, rules }: Answer, text: string): string {
   const groups = groupBy(lags, ({ because, hint }) => `${ABSENCES[because]} ${hint}`);
-  return [...[...groups.values()].map(lagText), text].join(' ');
+  return [...[...groups.values()].map((group) => lagText(group, rules)), text].join(' ');
 }
 
 function wrongClockText({ winner, loser, node, ms }: Diagnosis<'wrong-clock'>, { at }: Answer): string {

@@ -66,7 +66,7 @@ export function lookUp<Kind extends DiagnosisKind, Context, Result>(
 }
 
 /** Returns the write whose fate an answer is about: a deleted value that is back, or else one that is gone. */
-export function fatedWriteOf(answer: Answer): Write | undefined {
+function fatedWriteOf(answer: Answer): Write | undefined {
   const fated = fatedWrites(answer);
   const missed = answer.request?.missed?.version;
   return (

@@ -9,14 +9,17 @@ export type Recovery = EventOf<'NodeStarted' | 'NodeResumed' | 'LinkHealed'>;
 export const isRecovery = (event: LabEvent): event is Recovery =>
   event.kind === 'NodeStarted' || event.kind === 'NodeResumed' || event.kind === 'LinkHealed';
 
-/** Whether the event ends the clause's fault. Any recovery of the node can outdate a peer's belief about it. */
+/**
+ * Whether the event ends the clause's fault. Any recovery of the node can outdate a peer's belief about it, and a
+ * removed node that restarts hands its data over.
+ */
 export function isEndedBy(clause: Clause, node: NodeId, recovery: Recovery): boolean {
   const fault = clause.kind === 'missed' ? clause.because : 'what' in clause && clause.what;
   const isBelief = fault === 'suspected' || fault === 'marked-down';
+  const needsRestart = fault === 'down' || fault === 'removed';
   if (recovery.kind !== 'LinkHealed')
     return (
-      recovery.subject === node &&
-      (isBelief || fault === 'paused' || (fault === 'down' && recovery.kind === 'NodeStarted'))
+      recovery.subject === node && (isBelief || fault === 'paused' || (needsRestart && recovery.kind === 'NodeStarted'))
     );
 
   const peer = clause.kind === 'missed' ? clause.from : 'peer' in clause && clause.peer;

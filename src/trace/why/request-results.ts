@@ -1,5 +1,5 @@
 // What each request of a run returned and what was wrong with that, in a form that can be compared between runs.
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import { covers, versionId } from '../events/causality';
 import type { Operation, ResponseEvent, ValueSummary } from '../events/event';
@@ -17,7 +17,6 @@ import {
 } from '../facts/write-fate';
 import { addCounts, NO_COUNTS, totalsOfRecord } from '../traffic/outcomes';
 import type { FactView, RecordChange, RequestRecord, TrafficCounts, VersionNode } from '../views/views';
-import { isRingSettled } from './key-hazards';
 import { restoredItemsOf } from './restored-items';
 
 export type Anomaly =
@@ -35,8 +34,6 @@ export interface RequestResult {
   readonly op: Operation;
   readonly key: string;
   readonly sentAt: LabTime;
-  /** The datacenter of its entry node. */
-  readonly dc: string | undefined;
   readonly isRingSettled: boolean;
   readonly at: LabTime;
   readonly outcome: RequestRecord['outcome'];
@@ -141,6 +138,13 @@ function isOverwritten(view: FactView, fate: WriteFate): boolean {
   return sent.startedAt >= fate.version.acknowledged.at;
 }
 
+/** Whether no ring change is under way, and every member knows of the last one. */
+function isRingSettled({ ring }: FactView): boolean {
+  const { change, changes, joining, leaving, members, followed, term, epoch } = ring;
+  if (change !== undefined || joining.length + leaving.length > 0) return false;
+  return changes.length === 0 || members.every(({ id }) => followed.get(id) === `${term}.${epoch}`);
+}
+
 export class RequestResults {
   private readonly results = new Map<RequestId, RequestResult>();
   /** An event that the records do not read leaves their `changes` as they were. */
@@ -179,12 +183,11 @@ export class RequestResults {
   private resultOf(record: RequestRecord): RequestResult {
     const { request, op = 'get', key = '', at: sentAt, outcome, end, missed, wentBack } = record;
     const response = end?.kind === 'RequestAnswered' ? end : undefined;
-    const { value: written, via } = this.view.requests.recent.get(request) ?? {};
+    const { value: written } = this.view.requests.recent.get(request) ?? {};
     const { counts } = totalsOfRecord(record);
     const common = {
       ...{ request, op, key, outcome, sentAt, response, written, counts },
       at: end?.at ?? sentAt,
-      dc: this.view.nodes.get(via as NodeId)?.dc,
       isRingSettled: isRingSettled(this.view) && this.results.get(request)?.isRingSettled !== false,
     };
 

@@ -29,7 +29,7 @@ export function persists(pair: ResultPair): boolean {
   const [anomaly] = before.anomalies;
   if (anomaly === 'unsuccessful') return result.outcome !== 'ok';
   if (hasWrongValue(result)) return true;
-  if (rejectsLostDelete(pair)) return false;
+  if (rejectsDelete(pair)) return false;
 
   switch (anomaly) {
     case 'siblings':
@@ -72,17 +72,17 @@ export function isImproved(pair: ResultPair): boolean {
   }
 }
 
-/** Whether a read missed a lost delete whose client is now told that it did not succeed, so that the value may stay. */
-function rejectsLostDelete({ original, changed, before }: ResultPair): boolean {
+/** Whether a read missed a delete whose client is now told that it did not succeed, so that the value may stay. */
+function rejectsDelete({ original, changed, before }: ResultPair): boolean {
   const [was, is] = [original, changed].map(({ results }) => before.missing && results.get(before.missing));
-  return before.op === 'get' && was?.op === 'delete' && was.fate === 'lost' && is !== undefined && is.outcome !== 'ok';
+  return before.op === 'get' && was?.op === 'delete' && was.outcome === 'ok' && is !== undefined && is.outcome !== 'ok';
 }
 
 /** Whether the anomaly was a delete without effect, and the response still has a value from before that delete. */
-export function keepsDeletedValue(pair: ResultPair): boolean {
+function keepsDeletedValue(pair: ResultPair): boolean {
   const { original, before, result } = pair;
   const deletion = before.missing && original.results.get(before.missing);
-  if (deletion?.op !== 'delete' || rejectsLostDelete(pair)) return false;
+  if (deletion?.op !== 'delete' || rejectsDelete(pair)) return false;
 
   return [...original.results.values()].some(
     (put) =>

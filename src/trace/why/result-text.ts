@@ -6,14 +6,7 @@ import { OUTCOME_WORDS } from '../text/outcome-words';
 import { countText } from '../text/units';
 import { putName, valueName } from '../text/version-names';
 import type { Anomaly, RequestResult, RunResults } from './request-results';
-import {
-  type Harm,
-  harmsOf,
-  hasSummedNumbers,
-  haveSameResponse,
-  keepsDeletedValue,
-  type ResultPair,
-} from './result-comparison';
+import { type Harm, harmsOf, hasSummedNumbers, haveSameResponse, type ResultPair } from './result-comparison';
 
 const MAX_NAMED_VALUES = 3;
 
@@ -45,7 +38,6 @@ export function resultText(pair: ResultPair): string {
 
   if (op === 'get') {
     const values = valuesText(result, original);
-    if (keepsDeletedValue(pair)) return `still returns ${values}`;
     if (anomaly === 'siblings' && !values.endsWith('siblings')) return `returns ${values} as siblings`;
     if (anomaly || !haveSameResponse(result, before))
       return `returns ${values}${(anomaly && READ_NOTES[anomaly]) ?? ''}`;

@@ -11,8 +11,9 @@ import { countText, momentText, percentText, timeSpanText } from '../text/units'
 import type { Answer, Clause, Load, RequestSummary, Row, Write } from './answer';
 import { fatedWrites, hasAnomaly, subjectOf } from './answer';
 import { clauseText, REJECTIONS } from './clause-text';
-import { diagnosisText } from './diagnosis-text';
-import { itemsText, openingOf, waitSentences } from './opening';
+import { diagnose } from './diagnosis';
+import { diagnosisText, itemsText } from './diagnosis-text';
+import { waitSentences } from './wait-text';
 
 export interface Sentence {
   readonly text: string;
@@ -39,7 +40,7 @@ export interface AnswerText {
   readonly facts: string;
   /** The headline as a sentence, without the names that identify the request. */
   readonly outcome: string;
-  /** Who responded, and why they lacked the value or could not be reached. */
+  /** What follows `outcome`: the cause or, if nothing went wrong with a request, what it waited for. */
   readonly opening: string;
   /** The diagnosis. Empty if nothing went wrong. */
   readonly gist: string;
@@ -48,8 +49,6 @@ export interface AnswerText {
   /** The writes that the rows refer to, and the loads that were running. */
   readonly writes: readonly Sentence[];
   readonly rows: readonly RowText[];
-  /** The arithmetic of `opening`, and the changes that helped. */
-  readonly settings: string | undefined;
   readonly gap: string | undefined;
 }
 
@@ -196,22 +195,42 @@ function resultText({ acknowledgedBy, reported, isDuplicate }: Write): string {
   return reported ? `did not succeed (${shortReason(reported)})` : 'not acknowledged to its client';
 }
 
+/** A context that omits an ancestor, as after a truncation, does not show what its client has seen. */
+function contextText({ isBlind, omitsAncestor, unseen }: Write): string {
+  if (isBlind) return 'without a context';
+  return `${omitsAncestor ? 'with a context that lacks' : 'without having seen'} ${joinWithAnd(unseen.map(writeText))}`;
+}
+
 /** The quorum and failure of the headline's request are not repeated. */
 function writeSentence(write: Write, { request: summary, unlisted }: Answer): Sentence {
   const asked = summary?.request;
-  const { version, request, coordinator, at, quorum, acknowledgedBy, unseen, stamp, fate } = write;
+  const { version, request, coordinator, at, quorum, acknowledgedBy, unseen, stamp, fate, storedOn } = write;
   const skew = stamp?.skewMs ? ` (${skewText({ node: coordinator, ms: stamp.skewMs })})` : '';
   const parts = [
     `${ownerText(write)}${version.digest === undefined ? `delete ${request}` : `put ${request} of ${version.text}`} at ${momentText(at)} on ${coordinator}`,
     request !== asked && quorum && quorumText(quorum),
     request !== firstAttemptOf(request) && 'a retry',
     write.isLate && 'after its client had given up',
-    (unseen.length > 0 || (write.isBlind && unlisted > 0)) &&
-      (write.isBlind ? 'without a context' : `without having seen ${joinWithAnd(unseen.map(writeText))}`),
+    (unseen.length > 0 || (write.isBlind && unlisted > 0)) && contextText(write),
     stamp && `timestamp ${momentText(Math.round(1000 * stamp.ms))}${skew}`,
     (request !== asked || acknowledgedBy) && resultText(write),
   ];
-  return { text: `${parts.filter(Boolean).join(', ')}.${fate ? ` It ${FATES[fate]}.` : ''}`, at, tone: 'plain' };
+  const sentences = [
+    `${parts.filter(Boolean).join(', ')}.`,
+    storedOn.length > 0 && `It was not rolled back, and is stored on ${nodesText(storedOn)}.`,
+    fate && `It ${FATES[fate]}.`,
+  ];
+  return { text: sentences.filter(Boolean).join(' '), at, tone: 'plain' };
+}
+
+function rejectedSentences({ rejected, at }: Answer): readonly Sentence[] {
+  if (rejected.length === 0) return [];
+
+  const text =
+    rejected.length === 1
+      ? `Its only write, ${rejected[0]}, did not succeed.`
+      : `None of its writes succeeded. The last was ${rejected.at(-1)}.`;
+  return [{ text, at, tone: 'plain' }];
 }
 
 function loadSentence({
@@ -319,10 +338,10 @@ const GAPS = {
   untraced: 'A load on this key was not fully traced, so some of its writes are missing.',
 };
 
-/** `remedies` are the changes that helped in an experiment. */
-export function answerText(answer: Answer, remedies: readonly string[] = []): AnswerText {
-  const { cause, arithmetic, diagnosis } = openingOf(answer);
-  const settings = [arithmetic, remedies.length > 0 && `Changes that helped: ${remedies.join('; ')}.`];
+export function answerText(answer: Answer): AnswerText {
+  const { request, writes, loads } = answer;
+  const gist = hasAnomaly(answer) ? diagnosisText(diagnose(answer), answer) : '';
+  const waits = request?.outcome === 'ok' ? waitSentences(answer, request) : [];
   const gaps = [
     answer.unlisted > 0 && `${countText(answer.unlisted, 'earlier write is', 'earlier writes are')} not listed.`,
     answer.gap && GAPS[answer.gap],
@@ -330,11 +349,14 @@ export function answerText(answer: Answer, remedies: readonly string[] = []): An
 
   return {
     ...headlineOf(answer),
-    opening: [cause, arithmetic].filter(Boolean).join(' '),
-    gist: hasAnomaly(answer) ? diagnosisText(diagnosis, answer) : '',
-    writes: [...answer.writes.map((write) => writeSentence(write, answer)), ...answer.loads.map(loadSentence)],
+    opening: gist || waits.join(' '),
+    gist,
+    writes: [
+      ...writes.map((write) => writeSentence(write, answer)),
+      ...rejectedSentences(answer),
+      ...loads.map(loadSentence),
+    ],
     rows: joinRows(answer),
-    settings: settings.filter(Boolean).join(' ') || undefined,
     gap: gaps.filter(Boolean).join(' ') || undefined,
   };
 }
@@ -345,7 +367,7 @@ export function latencyText(answer: Answer): AnswerText {
 
   const isAboutVersions = (clause: Clause) => 'version' in clause || 'versions' in clause;
   const rows = answer.rows.map((row) => ({ ...row, clauses: row.clauses.filter((each) => !isAboutVersions(each)) }));
-  const [outcome = '', opening = ''] = waitSentences(answer, answer.request);
+  const [outcome = `The ${answer.request.op} succeeded.`, opening = ''] = waitSentences(answer, answer.request);
   return { ...answerText({ ...answer, rows, unlisted: 0 }), outcome, opening, writes: answer.loads.map(loadSentence) };
 }
 
@@ -360,9 +382,9 @@ function tableLines(cells: readonly (readonly string[])[]): readonly string[] {
   );
 }
 
-/** Returns the answer as lines of plain text. `summary` goes under its headline. */
-export function answerLines(answer: Answer, summary: readonly string[] = []): readonly string[] {
-  const { outcome, opening, reference, writes, rows, gap } = answerText(answer);
+/** Returns the answer as lines of plain text. `summary` goes under its headline, in place of the cause alone. */
+export function answerLines(answer: Answer, summary?: readonly string[]): readonly string[] {
+  const { outcome, opening, gist, reference, writes, rows, gap } = answerText(answer);
   const cells = rows.map(({ nodes, role, reply, when, sentences }) => [
     `${nodes.join(' ')}${role && ` (${role})`}`,
     `${reply} ${when}`.trim(),
@@ -371,8 +393,7 @@ export function answerLines(answer: Answer, summary: readonly string[] = []): re
 
   return [
     outcome,
-    summary.length > 0 ? [...summary, ''] : [],
-    opening || [],
+    summary ?? (gist ? `Cause: ${gist}` : opening || []),
     '',
     `${reference}:`,
     tableLines(cells),

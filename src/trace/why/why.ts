@@ -19,7 +19,16 @@ import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
 import { labelledName, valueName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
-import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
+import {
+  type Answer,
+  type Clause,
+  type Load,
+  type RequestSummary,
+  type Row,
+  type Rules,
+  subjectOf,
+  type Write,
+} from './answer';
 import { Evidence, type Inquiry } from './evidence';
 import { lagsOf } from './lag';
 import { discardedByRead, hasSiblings, undeletedValues, valueUndoing } from './request-results';
@@ -206,7 +215,6 @@ function rulesOf({ cluster, ring }: FactView): Rules {
     hintedHandoff,
     tombstoneGraceMs,
     tombstoneReap: cluster.settings.tombstoneReap,
-    replicaTimeoutMs: cluster.settings.replicaTimeoutMs,
     members: ring.members.length,
   };
 }
@@ -402,7 +410,8 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime):
     if (write.request === evidence.inquiry.request) continue; // its replies say the same
     if (followed.some((other) => other.acknowledged && other.value && descendsFrom(other, version))) continue;
 
-    for (const node of home) {
+    const formerMembers = write.preference.filter((node) => view.ring.removed.has(node) && clauses.has(node));
+    for (const node of new Set([...home, ...formerMembers])) {
       const delivery = deliveries.get(`${write.request} ${node}`);
       if (node === version.coordinator || delivery === 'arrived') continue;
 
@@ -413,6 +422,8 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime):
       const because = isSettled
         ? delivery
         : (version.obstacles?.[node] ?? delivery ?? (isSkipped ? 'skipped' : unsent));
+      if (because === 'not-replica' && clauses.get(node)?.some((each) => subjectOf(each) === 'joined')) continue;
+
       evidence.note(node, {
         kind: 'missed',
         version: name(version),

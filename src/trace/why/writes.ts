@@ -4,7 +4,7 @@ import { isLoadRequest } from '../../base/load-request-ids';
 import { covers } from '../events/causality';
 import type { ResponseEvent } from '../events/event';
 import { isGone } from '../facts/faults';
-import { isSameWrite } from '../facts/overwrite';
+import { ancestorsOf, isSameWrite } from '../facts/overwrite';
 import { hasUntracedLoad, responseStatus } from '../facts/replicas';
 import { fateOfVersion, isLoss } from '../facts/write-fate';
 import { quorumOf } from '../story/statements/terms';
@@ -19,14 +19,6 @@ export function overwritesUnread({ cluster }: FactView, write: VersionNode, prev
   if (previous.acknowledged === undefined || write.acknowledged === undefined) return false;
   if (cluster.settings?.consistency === 'cp') return write.acknowledged.startedAt < previous.acknowledged.at;
   return write.overwrote?.includes(previous.id) === true;
-}
-
-/** Returns the versions that a context covers, directly or through their own contexts. `versions` has the oldest first. */
-function ancestorsOf(context: VersionNode['context'], versions: readonly VersionNode[]): readonly VersionNode[] {
-  const found: VersionNode[] = [];
-  for (const version of versions.toReversed())
-    if (covers(context, version.dot) || found.some((later) => covers(later.context, version.dot))) found.push(version);
-  return found;
 }
 
 /** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */

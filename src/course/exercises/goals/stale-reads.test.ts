@@ -35,7 +35,7 @@ it('a get whose quorum overlapped the put’s is not advised again', () => {
     ...[put('phone', CART, 'old', 'n1'), kill('n3'), put('phone', CART, 'new', 'n1')],
     ...[cut('n2 n5', 'n1 n3 n4'), start('n3'), get('laptop', CART, 'n3')],
   ]);
-  expect(says).toMatch(/^The get returned “new”\. It heard from n\d and n\d \(R=2\)/);
+  expect(says).toMatch(/^The get returned “new”\. The get needed R=2/);
   expect(says).not.toContain('send a get');
 });
 

@@ -1,4 +1,4 @@
-// The goal of a stale read. Its feedback has the opening of Why? for a get, and then the student's next step.
+// The goal of a stale read. Its feedback has the cause that Why? gives for a get, and then the student's next step.
 
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';

@@ -48,7 +48,8 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, put('phone', CART, 'new', 'n1')],
       [1000, get('laptop', CART, 'n1')],
     ],
-    reason: /^The get returned “new”. It heard from n1 \(R=1\). “new” is on n1, n3 and n4/,
+    reason:
+      /^The get returned “new”. The get needed R=1, and the last response came from n1 .* “new” is on n1, n3 and n4/,
     empty: /^No write has succeeded/,
   },
   'read-quorums': {
@@ -93,7 +94,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, put('phone', CART, 'new', 'n1')],
       [1000, get('laptop', CART, 'n3')],
     ],
-    reason: /^The get returned “new”. It heard from n3 and n4 \(R=2\)/,
+    reason: /^The get returned “new”. The get needed R=2/,
     empty: /^No write has succeeded/,
   },
   'living-dead': {
@@ -164,7 +165,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
   'read-your-own': {
     nearMissChoice: 1,
     nearMiss: [],
-    reason: /It heard only from n4 \(R=1\).* R \+ W ≤ N/,
+    reason: /and missed.* R \+ W ≤ N/,
     empty: /^10 of 10 gets missed/,
   },
   'cheap-rescue': {

@@ -1,5 +1,7 @@
 // Checks the statements about responses against what the clients were told and what the responders stored.
+
 import type { NodeId } from '../../../base/ids';
+import type { Clock } from '../../../protocol/versions/clock';
 import type { QuorumGap } from '../../../trace/facts/stale-reads';
 import type { Anomaly } from '../../../trace/story/anomaly-text';
 import type { Miss, RESPONSE_WORDINGS, ReadResult } from '../../../trace/story/statements/response-statements';
@@ -8,6 +10,17 @@ import type { Failure } from '../../../trace/story/statements/wording';
 import { hasSeen, idOf, type Operation, outcomeOf, type Version } from './client-history';
 import { areDistinct, areEqual, areSame, type Checks, type Claims, idsIn, idsOf, type Moment } from './moment';
 import { isQuorumRight, operationClaims } from './request-checks';
+
+export function ancestorIds(context: Clock, m: Moment): ReadonlySet<string> {
+  const contexts = new Set([context]);
+  const ids = new Set<string>();
+  for (const each of contexts)
+    for (const { id, created } of m.versions.filter((version) => hasSeen(each, version.created.dot))) {
+      ids.add(id);
+      contexts.add(created.context);
+    }
+  return ids;
+}
 
 type Nodes = readonly NodeId[];
 
@@ -300,6 +313,19 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     };
   },
   'siblings-from-retry': ({ coordinators }, m) => ({ isDuplicated: isDuplicated(m, coordinators) }),
+  'siblings-from-truncation': ({ later, ancestor }, m) => {
+    const [write, old] = [m.version(later)?.created, m.version(ancestor)?.created];
+    if (write === undefined || old === undefined) return { exist: false };
+
+    return {
+      descendsFromIt: ancestorIds(write.context, m).has(ancestor.id ?? ''),
+      itsEntryWasDropped: m
+        .events('ClockTruncated', old.at)
+        .some(({ key, dropped }) => key === old.key && hasSeen(dropped, old.dot)),
+      areSiblings:
+        m.nodes.some((node) => m.holds(node, later)) && m.nodes.some((node) => m.holds(node, ancestor, write.at)),
+    };
+  },
   'duplicate-survives': ({ duplicate, write }, m) => {
     const { context = [] } = m.version(write)?.created ?? {};
     const twins = m.version(duplicate)?.operation.versions ?? [];

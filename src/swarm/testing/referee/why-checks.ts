@@ -1,5 +1,4 @@
 import type { NodeId } from '../../../base/ids';
-import type { Clock } from '../../../protocol/versions/clock';
 import type { Answer, Lag, Load, RequestSummary, Write } from '../../../trace/why/answer';
 import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
@@ -7,19 +6,8 @@ import { diagnosisClaims, wasRepeated } from './diagnosis-checks';
 import { contactClaims } from './hindrance-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
-import { gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
+import { ancestorIds, gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
 import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf, wasMissed } from './why-row-checks';
-
-function ancestorIds(context: Clock, m: Moment): ReadonlySet<string> {
-  const contexts = new Set([context]);
-  const ids = new Set<string>();
-  for (const each of contexts)
-    for (const { id, created } of m.versions.filter((version) => hasSeen(each, version.created.dot))) {
-      ids.add(id);
-      contexts.add(created.context);
-    }
-  return ids;
-}
 
 function hasSkew(node: NodeId, m: Moment): boolean {
   const changes = m.commands('SetClock', 0).filter((change) => change.node === node);

@@ -84,6 +84,10 @@ export const RESPONSE_WORDINGS = {
     `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once, on ${nodesText([...new Set(coordinators)])}.`,
     `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once.`,
   ],
+  'siblings-from-truncation': ({ later, ancestor }: { later: Named; ancestor: Named }) => [
+    `${writeText(later)} descends from ${writeText(ancestor)}, but a truncated clock hides that, so they are false siblings.`,
+    'One version descends from the other, but a truncated clock hides that, so they are false siblings.',
+  ],
   'duplicate-survives': ({ duplicate, write }: { duplicate: Named; write: Named }) => [
     `A retry stored ${writeText(duplicate)} twice, and ${writeText(write)} replaced only one of the two versions.`,
     'A retry stored a write twice, and the next write replaced only one of the two versions.',

@@ -45,6 +45,7 @@ const SHARED_KINDS = {
   'read-overlaps-write': 'read-returned',
   'read-reveals-write': 'read-returned',
   'siblings-from-retry': 'siblings-explained',
+  'siblings-from-truncation': 'siblings-explained',
   'duplicate-survives': 'siblings-explained',
   'gossip-marked-down': 'marked-down',
 } as const satisfies Partial<Record<Statement['kind'], Statement['kind']>>;

@@ -160,7 +160,7 @@ describe('the explanation of a key’s versions', () => {
         ],
       },
     });
-    expect(rows()).toMatch(/can return as a false sibling[\s\S]*Truncated the key’s clock/);
+    expect(rows()).toMatch(/Truncated the key’s clock/);
     expect(clocksOf(model()).map(({ dropped }) => dropped)).toEqual([undefined, ['n1']]);
     await lab.close();
   });

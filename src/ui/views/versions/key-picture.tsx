@@ -128,9 +128,9 @@ function Replicas({ model, isAlone }: { readonly model: KeyModel; readonly isAlo
   };
   return (
     <section aria-label="What happened at each replica" data-part="lanes" className="text-xs">
-      {!isAlone && answer.settings && (
+      {!isAlone && answer.gist && (
         <p data-part="causes" className="mb-[0.6em] font-semibold">
-          {answer.settings}
+          {answer.gist}
         </p>
       )}
       <WhyRows answer={isAlone ? { ...answer, writes: [] } : answer} onSelect={isLesson ? undefined : visit} />

@@ -4,6 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { z } from 'zod';
 import {
   type Comparison,
+  type Design,
   hasLoad,
   parseComparison,
   type Scenario,
@@ -15,6 +16,7 @@ import { contrastingDesign } from '../../../../analysis/comparison/designs';
 import { EXPERIMENTS, linkedComparisonText } from '../../../../analysis/comparison/experiments';
 import { thrownMessage } from '../../../../base/lab-error';
 import { parseJsonFile } from '../../../../base/text/json-text';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { branchOf, withoutReloads } from '../../../../lab/runs/branch';
 import { currentHash, entryState, navigate, onEntryChange, writeEntry } from '../../../browser/address';
 import { readStored, writeStored } from '../../../browser/local-storage';
@@ -51,11 +53,10 @@ export function comparisonOfFile(text: string): Comparison {
   return isComparison ? validateComparison(value, where) : comparisonOf(validateScenario(value, where));
 }
 
-/** Puts a contrasting design beside the scenario's own. */
-function comparisonOf(scenario: Scenario): Comparison {
+/** Puts a second design beside the scenario's own: by default, one that contrasts with it. */
+function comparisonOf(scenario: Scenario, second = contrastingDesign({ scenario, designs: [{}] })): Comparison {
   const isHandMade = !('steps' in scenario || hasLoad(scenario));
-  const designs = [{}, contrastingDesign({ scenario, designs: [{}] })];
-  return { scenario, designs, ...(isHandMade && { timing: 'ordered' }) };
+  return { scenario, designs: [{}, second], ...(isHandMade && { timing: 'ordered' }) };
 }
 
 /** Resolves to undefined if the run has had no request. Rejects with a LabError. */
@@ -68,6 +69,11 @@ export async function comparisonOfRun(id: string): Promise<Comparison | undefine
   const run = withoutReloads(await branchOf(lab, lab.now()));
   const hasRequests = run.commands.some(({ command }) => command.kind === 'Request' || command.kind === 'Load');
   return hasRequests ? comparisonOf(run) : undefined;
+}
+
+/** Opens the lab's run with a second design. Rejects with a LabError. */
+export async function compareLab(lab: ObservableLab, second: Design | undefined): Promise<void> {
+  openComparison(comparisonOf(withoutReloads(await branchOf(lab, lab.now())), second));
 }
 
 /** Replays a run with regions at each of their consistency levels, or shows a ready experiment if it has no request. */

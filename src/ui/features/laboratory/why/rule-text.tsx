@@ -1,29 +1,26 @@
 // The reason why a remedy helps, with a link that opens its rule in docs/semantics.md. The manual has no public address.
-import { reasonText } from '../../../../analysis/remedies/findings';
-import type { Reason } from '../../../../analysis/remedies/rules';
+import { sentence } from '../../../../analysis/remedies/findings';
+import type { Rule } from '../../../../analysis/remedies/remedy';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { ManualSection } from '../../../components/manual-section';
 import { Popover } from '../../../components/popover';
 
-export function RuleText({ rule }: { readonly rule: Reason }) {
-  const { section } = rule;
+export function RuleText({ rule: { reason, section } }: { readonly rule: Rule }) {
   return (
     <>
-      <GlossaryText text={reasonText(rule)} skipTabStops />{' '}
-      {section && (
-        <Popover
-          label="The rule and its conditions"
-          className="max-h-(--radix-popover-content-available-height) w-160 max-w-[calc(100vw-1rem)] overflow-y-auto p-3 text-sm text-ink"
-          trigger={
-            <Button look="link" data-controls="">
-              Rule
-            </Button>
-          }
-        >
-          {() => <ManualSection page="semantics" anchor={section} />}
-        </Popover>
-      )}
+      <GlossaryText text={sentence(reason)} skipTabStops />{' '}
+      <Popover
+        label="The rule and its conditions"
+        className="max-h-(--radix-popover-content-available-height) w-160 max-w-[calc(100vw-1rem)] overflow-y-auto p-3 text-sm text-ink"
+        trigger={
+          <Button look="link" data-controls="">
+            Rule
+          </Button>
+        }
+      >
+        {() => <ManualSection page="semantics" anchor={section} />}
+      </Popover>
     </>
   );
 }

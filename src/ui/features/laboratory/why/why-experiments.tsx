@@ -1,7 +1,6 @@
 // Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
 import { type ReactNode, useEffect, useState } from 'react';
 import { type Findings, findingsText } from '../../../../analysis/remedies/findings';
-import { firstScreen } from '../../../../analysis/remedies/first-screen';
 import { type Question, questionOf } from '../../../../analysis/remedies/question';
 import { textDigest } from '../../../../base/sha256';
 import type { Job } from '../../../../course/design/design-pool';
@@ -10,18 +9,21 @@ import { type Answer, hasAnomaly } from '../../../../trace/why/answer';
 import { type DiagnosisKind, diagnose } from '../../../../trace/why/diagnosis';
 import { quorumDiagramOf } from '../../../../trace/why/quorum-diagram';
 import type { AnswerText } from '../../../../trace/why/why-text';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { showError } from '../../../browser/toast';
 import { useRethrow } from '../../../browser/use-rethrow';
 import { Button } from '../../../components/button';
+import { GlossaryText } from '../../../components/glossary-text';
 import { useLab } from '../../../context/lab-context';
+import { useShows } from '../../../session/use-screen';
 import { isDesignRoute, parseBackRoute } from '../../../state/routes';
 import { type Runs, rootRunId, useRuns } from '../../../state/runs';
 import { useDesignRuns } from '../../course/designs/use-design-runs';
-import { ExperimentList } from './experiment-list';
 import { QuorumTable } from './quorum-table';
 import { WhySummary } from './why-summary';
 import { WhyVersions } from './why-versions';
 
-/** Experiments would give away the answer to an exercise or a design task. */
+/** A remedy would give away the answer to an exercise or a design task. */
 function showsTask({ runs, shown }: Runs): boolean {
   const { activity, route = '' } = runs.find(({ id }) => id === rootRunId(shown)) ?? {};
   return (
@@ -46,8 +48,6 @@ const ABOUT_VERSIONS: readonly (DiagnosisKind | undefined)[] = [
   'merge-kept-removal',
 ];
 
-const FOLD = 'min-h-6 w-fit cursor-pointer text-ink-2';
-
 interface WhyExperimentsProps {
   readonly answer: Answer;
   /** The trace index up to which a write's fate is followed. */
@@ -60,6 +60,7 @@ interface WhyExperimentsProps {
 export function WhyExperiments({ answer, until, text, children }: WhyExperimentsProps) {
   const lab = useLab();
   const isTask = useRuns(showsTask);
+  const hasButtons = useShows('remedy-buttons');
   const rethrow = useRethrow();
 
   // A string says why there are no experiments.
@@ -79,14 +80,19 @@ export function WhyExperiments({ answer, until, text, children }: WhyExperiments
   const [state, { status, done, error, canRetry, cancel, resume }] = useDesignRuns((stateOf) =>
     typeof job === 'object' ? stateOf(job) : undefined,
   );
-  const { gist } = text;
+  const { gist, opening } = text;
   const isAboutVersions = ABOUT_VERSIONS.includes(diagnose(answer)?.kind);
   const diagram = isAboutVersions && !isTask ? undefined : quorumDiagramOf(answer);
   const quorums = diagram && <QuorumTable diagram={diagram} />;
   if (isTask || typeof job === 'string' || !hasAnomaly(answer))
     return (
       <>
-        {!isTask && gist && <WhySummary {...{ answer, gist }} />}
+        {gist && <WhySummary {...{ answer, gist }} />}
+        {!gist && opening && (
+          <p>
+            <GlossaryText text={opening} />
+          </p>
+        )}
         {quorums}
         {children}
         {!isTask && typeof job === 'string' && <p className="text-ink-2">{job}</p>}
@@ -94,8 +100,11 @@ export function WhyExperiments({ answer, until, text, children }: WhyExperiments
     );
 
   const found = state?.result ?? state?.partial;
-  const findings = found && firstScreen(findingsText(found, answer), text, diagram);
-  const notes = <p className="text-ink-2">{findings?.notes.join(' ')}</p>;
+  const findings = found && findingsText(found, answer);
+  const compare = () =>
+    withChunkRetry(() => import('../compare/comparison-source'))
+      .then(({ compareLab }) => compareLab(lab, findings?.design))
+      .catch(showError);
 
   return (
     <section aria-label="Experiments" data-experiments={job && status} className="flex flex-col gap-[0.7em]">
@@ -124,22 +133,20 @@ export function WhyExperiments({ answer, until, text, children }: WhyExperiments
           )}
         </p>
       )}
-      {status === 'finished' && findings?.groups.length === 0 && notes}
       {quorums}
-      <div className="flex flex-wrap gap-x-[2em] gap-y-[0.4em] *:open:w-full">
+      {status === 'finished' && Boolean(findings?.notes.length) && (
+        <p className="text-ink-2">{findings?.notes.join(' ')}</p>
+      )}
+      <div className="flex flex-wrap items-start gap-x-[2em] gap-y-[0.4em] *:open:w-full">
+        {hasButtons && (
+          <Button size="small" data-controls="" onClick={() => void compare()}>
+            Try in Compare
+          </Button>
+        )}
         <details>
-          <summary className={FOLD}>Replica histories</summary>
+          <summary className="min-h-6 w-fit cursor-pointer text-ink-2">Replica histories</summary>
           {children}
         </details>
-        {findings && findings.groups.length > 0 && (
-          <details>
-            <summary className={FOLD}>Other changes</summary>
-            {notes}
-            {findings.groups.map((group) => (
-              <ExperimentList key={group.title} group={group} />
-            ))}
-          </details>
-        )}
       </div>
     </section>
   );

@@ -7,8 +7,8 @@ import { GlossaryText } from '../../../components/glossary-text';
 import { useCanAct } from '../../../context/page-context';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { openDialog } from '../../../state/ui-store';
-import { WatchButton } from './experiment-list';
 import { RuleText } from './rule-text';
+import { WatchButton } from './watch-button';
 
 interface WhySummaryProps {
   readonly answer: Answer;
@@ -32,7 +32,7 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
           <GlossaryText text={note} />
         </p>
       )}
-      {rule?.reason && (
+      {rule && (
         <p className="text-ink-2">
           <RuleText rule={rule} />
         </p>
@@ -50,7 +50,7 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
         </Line>
         {remedy && (
           <Line label="Remedy" text={remedy}>
-            {experiment && <WatchButton experiment={experiment} look="primary" />}{' '}
+            {experiment && <WatchButton experiment={experiment} />}{' '}
             {canResolve && hasButtons && (
               <Button
                 {...(!experiment && { look: 'primary' })}

@@ -6,7 +6,6 @@ import type { LabEvent } from '../../../../trace/events/event';
 import { whyKey, whyRequest } from '../../../../trace/why/why';
 import { answerText } from '../../../../trace/why/why-text';
 import { Button } from '../../../components/button';
-import { GlossaryText } from '../../../components/glossary-text';
 import { useLab } from '../../../context/lab-context';
 import { useViewControls } from '../../../context/view-controls';
 import { useShows } from '../../../session/use-screen';
@@ -75,11 +74,6 @@ export function WhyView({ question }: { readonly question: Question }) {
         {found && answer && (
           <div className="flex flex-col gap-[0.7em] pb-2 text-[clamp(0.875rem,min(1.6cqw,3.2cqh),1.5rem)] leading-snug wrap-anywhere low:text-[0.8125rem]">
             <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} text={answer}>
-              {answer.opening && (
-                <p className="mb-[0.4em]">
-                  <GlossaryText text={answer.opening} />
-                </p>
-              )}
               <div className="text-[max(0.8125rem,0.85em)]">
                 <p className="text-ink-2">{answer.reference}</p>
                 <WhyRows answer={answer} selectedAt={selectedAt} onSelect={visit} />
