@@ -75,6 +75,19 @@ export const leaveOut = (kind: Command['kind'], nodes?: readonly NodeId[]): Acti
     return command.kind === kind && isOfNodes ? [] : [command];
   });
 
+/** Leaves out the requests for other keys. The remaining commands keep their times. */
+export const keepOnlyKey =
+  (key: string): Action =>
+  (order) => {
+    const isOther = (command: Command): command is RequestCommand =>
+      command.kind === 'Request' && command.request.key !== key;
+    const others = new Set(
+      order.run.commands.flatMap(({ command }) => (isOther(command) ? command.request.request : [])),
+    );
+    const awaited = order.awaited.map((milestones) => milestones.filter(({ request }) => !others.has(request)));
+    return rewrite((command) => (isOther(command) ? [] : [command]))({ ...order, awaited });
+  };
+
 /** Wipes each node before its first restart after the given time. */
 export const wipeBeforeRestart =
   (downAt: ReadonlyMap<NodeId, LabTime>): Action =>

@@ -115,9 +115,9 @@ export class Experimenter {
       onCommand(i, result) {
         if (!(result instanceof LabError) || results.hasResponse(request)) return;
 
-        // A node that never joins has no faults.
+        // A node that never joins has no faults, and one that has left without a crash needs no restart.
         const { kind = 'Request' } = order.run.commands[i]?.command ?? {};
-        isPossible &&= result.code === 'no-such-node' && !COMMAND_KINDS[kind].isRequired;
+        isPossible &&= kind === 'Start' || (result.code === 'no-such-node' && !COMMAND_KINDS[kind].isRequired);
       },
     });
     return isPossible ? snapshot() : undefined;

@@ -11,6 +11,7 @@ import { priceText, resultText } from '../../trace/why/result-text';
 import { hasLoad } from '../comparison/comparison';
 import { isSame } from '../comparison/designs';
 import type { Order } from '../comparison/player';
+import { keepOnlyKey } from './actions';
 import type { Change } from './changes';
 import { BudgetExceeded, Experimenter, type Replay, type Variation } from './experimenter';
 import { faultChanges } from './fault-changes';
@@ -31,6 +32,8 @@ const MIN_REPLAYS = 8;
 const MIN_SEEDS = 2;
 const MAX_SEEDS = 6;
 const SHORT_WORK = 5000;
+/** A fault is named as a cause only if the anomaly recurs with this many of them, or with all. */
+const MIN_RECURRENCES = 4;
 
 /** The answer shows a remedy and one alternative. */
 const MAX_REMEDIES = 2;
@@ -149,6 +152,8 @@ class Search {
   /** Later commands cannot affect the anomaly. */
   private readonly decidedAt: number;
   private needsNoFault = false;
+  /** The run in which faults and other seeds are tested. Those need no price, so it may lack other keys' requests. */
+  private probe: Order;
 
   /**
    * `original` is the unchanged replay, whose quiet stretches may be shortened. `before` has the recorded times. `work`
@@ -164,20 +169,21 @@ class Search {
     private readonly onProgress: OnProgress | undefined,
   ) {
     const [anomaly] = before.anomalies;
+    this.probe = order;
     this.followsFate = before.op !== 'get' && anomaly !== 'unsuccessful' && anomaly !== 'siblings';
     this.decidedAt = this.followsFate || before.outcome === 'unanswered' ? endOfRun(order.run) : before.at;
   }
 
   *run(): Steps<Findings> {
-    const { all, each } = faultChanges(this.order.run, this.decidedAt);
     const isShort = this.work <= SHORT_WORK;
     const seeds = isShort ? MAX_SEEDS : MIN_SEEDS;
-    const changes = MAX_REMEDIES + 1 + each.length;
+    const changes = MAX_REMEDIES + 1 + faultChanges(this.order.run, this.decidedAt).each.length;
     this.expectedReplays = changes + seeds * (isShort ? 1 + changes : 2);
 
     this.report();
     for (const remedy of remediesFor(this.question))
       if (this.remedies.length < MAX_REMEDIES) yield* this.tryRemedy(remedy);
+    if (!isShort) yield* withinBudget(this.shortenProbe());
     yield* withinBudget(this.trySeeds(seeds));
 
     // Any change shifts the message delays. A long run spends replays on that only if the delays have mattered.
@@ -185,6 +191,7 @@ class Search {
     for (const { change } of this.remedies.slice(0, checksAll ? MAX_REMEDIES : 1))
       if (change) yield* withinBudget(this.repeatWithSeeds(change));
 
+    const { all, each } = faultChanges(this.probe.run, this.decidedAt);
     if (all === undefined) return this.findings('finished');
     const { verdict, relapses } = yield* this.testFault(all, checksAll);
     this.needsNoFault = verdict === 'no-help' || Boolean(relapses);
@@ -219,7 +226,7 @@ class Search {
     if (experiment.verdict !== 'cause') return experiment;
 
     const relapses = checksSeeds ? yield* withinBudget(this.repeatWithSeeds(fault)) : 0;
-    const isProven = relapses === 0 && this.recurrences.length >= Math.min(MIN_SEEDS, this.seedsTried);
+    const isProven = relapses === 0 && this.recurrences.length >= Math.min(MIN_RECURRENCES, this.seedsTried);
     const checked: Experiment = { ...experiment, relapses, verdict: isProven ? 'cause' : 'not-judged' };
     this.experiments.set(fault, checked);
     this.report();
@@ -286,8 +293,19 @@ class Search {
   /** Returns undefined if the run's commands are impossible with this seed. */
   private *persistsWith(change: Variation, seed: number): Steps<boolean | undefined> {
     this.replays++;
-    const replay = yield* this.experimenter.varied(this.order, change, seed, () => !this.followsFate);
+    const replay = yield* this.experimenter.varied(this.probe, change, seed, () => !this.followsFate);
     return replay && this.persistsIn(replay, change);
+  }
+
+  /** Leaves out the requests for other keys, if the request ends the same way without them. */
+  private *shortenProbe(): Steps<void> {
+    const { question, order } = this;
+    const shorter = keepOnlyKey(question.answer.key)(order);
+    if (shorter.run.commands.length === order.run.commands.length) return;
+
+    const replay = yield* this.experimenter.varied(shorter, {}, question.run.seed, () => !this.followsFate);
+    const result = replay?.results.get(question.request);
+    if (replay && result && isReproduced(result, question) && this.persistsIn(replay, {})) this.probe = shorter;
   }
 
   private *trySeeds(count: number): Steps<void> {
@@ -329,7 +347,12 @@ class Search {
     // Only a remedy that helps has to be replayed to the end, for its price.
     const isEnough = (soFar: Replay) => !this.followsFate && (isFault || this.persistsIn(soFar, change));
     this.replays++;
-    const replay = yield* this.experimenter.varied(this.order, change, question.run.seed, isEnough);
+    const replay = yield* this.experimenter.varied(
+      isFault ? this.probe : this.order,
+      change,
+      question.run.seed,
+      isEnough,
+    );
     const pair = replay && this.pairWith(replay);
     if (replay === undefined || pair === undefined || this.dependsOnGuess(replay)) return { verdict: 'not-judged' };
     if (change.goal && !(replay.situation && change.goal(replay.situation, pair))) return { verdict: 'not-judged' };

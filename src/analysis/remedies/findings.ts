@@ -146,7 +146,8 @@ function faultsText({ experiments, status }: Findings, answer: Answer): string {
       : `This was ${EXPOSED_BY_A_FAULT.includes(kind) ? 'exposed' : 'caused'} by ${listed(faultNames(causes))}.`;
 
   // Each fault is enough without the others.
-  const isShared = all?.verdict === 'cause' && each.length > 0 && status === 'finished' && !isNamed;
+  const noneIsNeeded = each.length > 0 && each.every(({ verdict }) => verdict === 'no-help');
+  const isShared = all?.verdict === 'cause' && noneIsNeeded && status === 'finished' && !isNamed;
   return isShared ? `It followed ${listed(faultNames(each))}.` : '';
 }
 
@@ -191,7 +192,7 @@ function doubtText({ relapses }: Experiment, { seeds: { tried, recurred }, statu
 
 const UNHELPFUL = {
   'no-help': 'Did not help in a replay',
-  'not-judged': 'Could not be tested in a replay',
+  'not-judged': 'Inconclusive in a replay',
   untried: 'Not tried within the budget',
 };
 
@@ -206,7 +207,7 @@ function noRemedyText(findings: Findings): RemedyText {
   if (findings.status === 'running') return { remedy: '', price: '' };
 
   const tried = unhelpfulRemedies(findings);
-  if (tried.length === 0) return { remedy: 'None of the usual remedies applies.', price: '' };
+  if (tried.length === 0) return { remedy: 'Why? has no usual remedy for this.', price: '' };
   return { remedy: 'None of the usual remedies was shown to help.', note: tried.join(' '), price: '' };
 }
 

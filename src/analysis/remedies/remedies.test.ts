@@ -263,6 +263,20 @@ it.each([
   expect(findingsText(findings, question.answer).notes.join().includes('traffic on other keys')).toBe(!!omitsTraffic);
 });
 
+it.each([{}, { nodes: 4, hintLimit: 20 }])(
+  'with %j, finds the fault after many requests for other keys, and replays the remedy with them',
+  async (config) => {
+    const lab = await open({ w: 3, ...config });
+    await lab.kill('n1');
+    for (let i = 0; i < 200; i++) await lab.put(`other${i}`, i, { via: 'n2', w: 2 });
+    const { request } = await lab.put('k', 'pen', { via: 'n2' });
+
+    const { faults, experiment } = await textOf(await ask(lab, request));
+    expect(faults).toContain('the crash of n1');
+    expect(experiment?.run?.commands.length).toBeGreaterThan(200);
+  },
+);
+
 it('says that the acknowledgements for a crashed coordinator were lost', async () => {
   const lab = await open({});
   const put = lab.put('k', 'pen', { via: 'n1' });
