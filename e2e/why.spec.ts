@@ -137,7 +137,7 @@ test('a mark in Compare leads to the answer for its request', async ({ page }) =
   await page.keyboard.press('Enter');
 
   await page.getByRole('region', { name: 'Selected request' }).getByRole('button', WHY).click();
-  await expect(answer(page).getByRole('heading', { level: 2 })).toContainText('was discarded');
+  await expect(answer(page).locator('[data-headline]')).toContainText('was discarded');
   await expect(answer(page)).toContainText(
     /last-write-wins keeps only.*Keep siblings.*not replayed.*generated traffic.*Try in Compare.*Discarded/,
   );
