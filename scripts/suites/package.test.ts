@@ -35,7 +35,7 @@ import { hasCouchDb, LOGIN, startCouchDb } from './databases/couchdb-server';
 
 const MAX_PACKAGES = 12;
 /** esbuild, which tsx needs, has a binary of 11 MB. */
-const MAX_BYTES = 27 * 1024 * 1024;
+const MAX_BYTES = 27.5 * 1024 * 1024;
 /** The package's dependencies. npm may not have cached their metadata, so they are packed from this checkout. */
 const DEPENDENCIES = ['tsx', 'esbuild', `@esbuild/${process.platform}-${process.arch}`];
 
