@@ -98,6 +98,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
     <ValueChip
       {...attributes}
       isSmall={hasSmallValues}
+      isWrapped={value.isWrapped === true}
       chip={value}
       isStruck={isFormer(value)}
       className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? '@max-[14em]/chips:gap-0.5 @max-[14em]/chips:px-0.5' : ''}`}

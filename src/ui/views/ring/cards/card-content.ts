@@ -100,6 +100,8 @@ const WIDTHS = {
 };
 /** The share of a line that a note below a value takes. */
 const FOOTNOTE_SHARE = 0.75;
+/** A value in two lines has this many times the room of one line, and takes this many lines of its card. */
+const WRAPPED = { room: 1.7, lines: 1.5 };
 
 export function nodeContents(context: CardContext, layout: NetworkLayout): readonly NodeContent[] {
   const { view, frame, scene } = context;
@@ -107,7 +109,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout): reado
   const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
   const valuesOnTile = layout.tile && tileValues(context, key, layout.tile);
   const { card } = layout;
-  const rowsOf = new Map(card && frame.hosts.map((node) => [node, valueRows(context, node, roomOf(context, card))]));
+  const rowsOf = new Map(card && frame.hosts.map((node) => [node, cardRows(context, node, roomOf(context, card))]));
   const isSmall = card !== undefined && [...rowsOf.values()].flat().some((row) => !fitsInLargeType(context, row, card));
 
   return frame.hosts.flatMap((node): NodeContent | readonly [] => {
@@ -259,18 +261,19 @@ function cardOf(
       const taken = chipEm(context, value, fontPx, hasSmallValues) + WIDTHS.gap + smallTextEm(fontPx) * textEm(word);
       return taken <= (slotWidth / fontPx - CARD_PADDING_EM) / row.length;
     });
+  // A fault, such as a slow disk, needs the line more.
+  const hasNotice = () => cardNotes(context, node, status, NO_VALUES).some(({ tone }) => tone !== 'plain');
+  const isWrapped = values[0]?.[0]?.isWrapped === true && !hasLoad && !context.hasColumn && !hasNotice();
   const rows = [
     ...(context.hasColumn ? joinRows(context.view, scene.samples, node) : []),
-    ...values.map((row) => row.map((value) => withWord(value, row))),
+    ...values.map((row) => row.map((value) => withWord({ ...value, isWrapped }, row))),
   ].slice(0, lines - (hasLoad ? 1 : 0));
 
   const chips = rows.flat();
   const count = (is: (value: LabelledValue) => boolean) =>
     chips.filter(is).reduce((sum, { stacked = 0 }) => sum + 1 + stacked, 0);
-  // A fault, such as a slow disk, needs the line more.
-  const hasNotice = () => cardNotes(context, node, status, NO_VALUES).some(({ tone }) => tone !== 'plain');
   const emptySlot = chips.length === 0 && !hasLoad && !hasNotice() ? emptySlotOf(context, node, status) : undefined;
-  const used = rows.length + (hasLoad || emptySlot !== undefined ? 1 : 0);
+  const used = isWrapped ? WRAPPED.lines : rows.length + (hasLoad || emptySlot !== undefined ? 1 : 0);
   const shown = {
     siblings: count((value) => value.status === 'sibling'),
     labelledHints: 0,
@@ -298,7 +301,7 @@ function cardOf(
     notes,
     [
       hasBody && notes.length === 1 && status.label === undefined ? 0 : inner - nameEm - WIDTHS.gap - buttons,
-      ...Array<number>(isSmall ? 0 : lines - used).fill(lineEm),
+      ...Array<number>(isSmall ? 0 : Math.floor(lines - used)).fill(lineEm),
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);
@@ -354,6 +357,19 @@ function labelled(
   const repairWord = isFresh && !hasStamp && !isUnchanged ? REPAIR_WORDS[cause] : undefined;
   const wanted = value.owners ? '' : (word ?? repairWord ?? '');
   return { ...value, word: hasRoomFor(wanted) ? wanted : '' };
+}
+
+/** A replica's only value may go on in a second line, if it is then whole. */
+function cardRows(context: CardContext, node: NodeId, room: Room): readonly (readonly CardValue[])[] {
+  const { lines, characters = 0 } = room;
+  const rows = valueRows(context, node, room);
+  const [only, other] = rows.flat();
+  const hasLine = lines > 1 && context.frame.stage.shape === 'plain' && other === undefined;
+  if (!hasLine || only === undefined || only.status === 'hint') return rows;
+  if (only.isWhole && only.short.text.length <= characters) return rows;
+
+  const [longer] = valueRows(context, node, { ...room, characters: Math.floor(WRAPPED.room * characters) }).flat();
+  return longer?.isWhole && longer.short.text.length > characters ? [[{ ...longer, isWrapped: true }]] : rows;
 }
 
 /** The values of the selected key that a card with this much room shows. */

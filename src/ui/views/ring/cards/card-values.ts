@@ -24,6 +24,8 @@ export interface CardValue extends Chip {
   readonly id: string | undefined;
   /** The number of older versions that are stacked beneath this one. */
   readonly stacked?: number;
+  /** It takes two lines. */
+  readonly isWrapped?: boolean;
   /** A load wrote it. Such values arrive too often to be animated. */
   readonly isOfLoad?: boolean;
   /** For a hint, the nodes that it is meant for. */
