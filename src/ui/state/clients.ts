@@ -1,7 +1,6 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
 import { omitUndefined } from '../../base/collections';
-import type { RequestId } from '../../base/ids';
 import { quorumField } from '../../lab/settings/quorum-queries';
 import type { Operation } from '../../trace/events/event';
 import {
@@ -71,10 +70,10 @@ export function adoptClient(name: string): boolean {
 }
 
 /** Switches to the client that received the siblings, because its causal context covers them all. */
-export function openResolveDialog(response: { request: RequestId; key: string; client: string | undefined }): void {
+export function openResolveDialog(response: { key: string; client: string | undefined }): void {
   const { clients, client, select, choose } = useUiStore.getState();
   const reader = clients.find((name) => name === response.client) ?? client;
-  select({ selectedKey: response.key, selectedRequest: response.request });
+  select({ selectedKey: response.key });
   changeForm(reader, (form) => withKey(form, response.key));
   choose({ dialog: 'resolve', client: reader });
 }

@@ -482,6 +482,33 @@ it('a frame between two renders shows no running timer beside the hint that its 
   expect(drawnTexts()).not.toContainEqual(expect.stringMatching(/^n3: /));
 });
 
+it('a replica’s only value is whole in two lines, and siblings have one each', async () => {
+  const lab = await createLab();
+  await lab.put(KEY, { name: 'Ada', city: 'London', plan: 'free' });
+  await lab.runFor(100);
+  await show(lab);
+  const label = () => document.querySelector('[data-replica=n1] > span') as HTMLElement;
+  await expect.poll(() => label().textContent).toBe('D1 name: Ada, city: London, plan: free');
+  expect([label().scrollHeight - label().clientHeight, ...textProblems()]).toEqual([0]);
+
+  await lab.put(KEY, { name: 'Ada', city: 'Paris', plan: 'free' });
+  await lab.runFor(100);
+  await expect.poll(() => textOf('[data-card=n1] [role=group]')).toMatch(/^D. city: \w+, …D. city: \w+, …$/);
+});
+
+it('a drag that begins on a card opens no menu, and a request ends a node’s selection', async () => {
+  await mountLaboratory({ lab: await labAfter({}) });
+  await expect.poll(() => all('[data-card]')).toHaveLength(5);
+  await userEvent.dragAndDrop(all('[data-card=n2]')[0] as Element, all('[data-card=n3]')[0] as Element);
+  expect([useUiStore.getState().selectedNode, all('[role=menu]')]).toEqual([undefined, []]);
+
+  await button('More actions for n2').last().click();
+  await userEvent.keyboard('{Escape}');
+  expect(useUiStore.getState().selectedNode).toBe('n2');
+  await page.getByRole('button', { name: 'Get', exact: true }).click();
+  expect(useUiStore.getState().selectedNode).toBeUndefined();
+});
+
 it('a click on empty space closes the placement explanation', async () => {
   await mount(
     <>

@@ -62,7 +62,12 @@ export function clientRequestHandlers(actions: Actions, name: string, form: Clie
   const { key, blind } = form;
   const read = parseValueInput(box.text, box.type);
   const options = blind ? { blind } : {};
-  const selectKey = () => useUiStore.getState().select({ selectedKey: key, selectedRequest: undefined });
+  const selectKey = () => {
+    const { select, stage, showsNodeDetails } = useUiStore.getState();
+    // In the Overview, a selected node's outline would be taken for a part in the request.
+    const keepsNode = stage !== 'ring' || showsNodeDetails;
+    select({ selectedKey: key, selectedRequest: undefined, ...(!keepsNode && { selectedNode: undefined }) });
+  };
   return {
     read,
     put: async () => {

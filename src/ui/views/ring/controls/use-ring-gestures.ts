@@ -4,7 +4,7 @@ import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 
 import type { NodeId } from '../../../../base/ids';
 import { useActions } from '../../../context/lab-context';
 import { pointerPosition } from '../../common/canvas';
-import type { Point } from '../geometry/ring-geometry';
+import { distance, type Point } from '../geometry/ring-geometry';
 import type { ShownLink } from '../scene/link-lines';
 import { interpretStroke, type Stroke } from './ring-stroke';
 import { isSameTarget, linkAt, type Target } from './ring-targets';
@@ -134,9 +134,10 @@ export function useRingGestures({ links, points, canCut, targetAt, click, openMe
       onPointerUp: (event: PointerEvent<HTMLElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
+        const isClick = distance(start.from, pointerPosition(event)) < DRAG_THRESHOLD_PX;
         if (stroke !== undefined) applyStroke();
         // Ignore the second click of a double click on a link, because it would undo the cut.
-        else if (!start.again || start.target?.kind !== 'link') applyClick(start.target);
+        else if (isClick && (!start.again || start.target?.kind !== 'link')) applyClick(start.target);
         endGesture();
         updateHover(undefined);
       },
