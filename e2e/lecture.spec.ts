@@ -312,7 +312,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await expect(caption).toContainText(/pen.*succeeds/);
 
   await button(page, 'Enlarge Hash ring').click();
-  await expect(page.locator('[data-magnified-walk]')).toContainText('hash(cart:alice)');
+  await expect(page.locator('[data-enlarged-ring]')).toContainText('hash(cart:alice)');
   await expect(stageView(page, 'Overview').locator('text', { hasText: 'bob' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
   await button(page, 'Compare placements…').click();

@@ -42,7 +42,7 @@ test('the page explains a key’s placement and a request’s quorum; a saved SV
   const [owner] = await inPage(page, (lab) => lab.view('requests').recent.values().next().value?.preference ?? []);
 
   await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-  await page.locator(`[data-ring] [data-key]`).click({ force: true });
+  await page.locator('[data-enlarged-ring] circle[data-part=key]').click({ force: true });
   const why = page.getByRole('complementary', { name: 'Placement explanation' });
   await expect(why).toContainText(`Why does ${owner} own ${key}?`);
   await why.getByRole('button', { name: 'hash' }).click();

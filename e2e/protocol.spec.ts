@@ -308,7 +308,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(page.locator('[data-ring] [data-node]')).toHaveCount(5); // the original n1 to n5
   await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-  await expect(page.locator('[data-band="n2"]')).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText('n2: 16 virtual nodes');
   expect(midway).toBeGreaterThan(0);
 });
 

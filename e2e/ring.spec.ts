@@ -115,13 +115,11 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   expect(await settings.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 'clipped').toBe(0);
 
   await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
+  await expect(page.locator('[data-enlarged-ring] [data-rank] text')).toHaveText(['n1', 'n3', 'n4']);
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['D1 pen', 'D1 pen', 'D1 pen']);
   const chip = page.locator('[data-ring] [data-replica] [title=pen], [data-ring] [data-replica][title=pen]').first();
   const colourOf = (element: typeof chip) => element.evaluate((each) => getComputedStyle(each).color);
-  expect(await colourOf(chip), 'beside the nodes’ colours, values have none').toBe(
-    await colourOf(page.locator('body')),
-  );
+  expect(await colourOf(chip), 'versions keep their colours').not.toBe(await colourOf(page.locator('body')));
   await page.getByRole('button', { name: 'Shrink the hash ring' }).click();
   await expect(walk).toBeVisible();
   await expect(page.locator('[data-band]')).toHaveCount(0);

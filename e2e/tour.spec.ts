@@ -32,7 +32,7 @@ test('every step of the documented tour works', async ({ page }) => {
     await tourButton(client(page), 'Put').click();
     await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   };
-  await openQuiet(page);
+  await openQuiet(page, { tokensPerNode: 3 }); // as on a first visit
 
   await tourButton(client(page), 'Put').click();
   await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');

@@ -12,6 +12,7 @@ import type { CreateOptions, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
+import { FEW_TOKENS } from '../settings/page-tokens';
 import { announceRewind, relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
@@ -19,6 +20,8 @@ import { handleForPrograms } from './global-lab';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
 import { onPageHidden } from './page-hidden';
 import { continueHistory, pendingHistory, restoreHistory } from './restore-history';
+
+const FIRST_CLUSTER: SettingsInput = { tokensPerNode: FEW_TOKENS };
 
 export type PageLab =
   | { readonly state: 'open'; readonly lab: ObservableLab; readonly notice: string | undefined }
@@ -184,7 +187,7 @@ function inTurn<T>(work: () => Promise<T>): Promise<T> {
  * Runs a Simulation in place of the page's cluster. Nothing stored is changed, so a reload brings that cluster back,
  * and another tab may open it meanwhile.
  */
-export function openStandIn(config: SettingsInput = {}, seed = DEFAULT_SEED): Promise<ObservableLab> {
+export function openStandIn(config = FIRST_CLUSTER, seed = DEFAULT_SEED): Promise<ObservableLab> {
   return inTurn(async () => {
     const lab = await replaceWithStandIn(config, seed);
     announceReplacement(lab);
@@ -362,8 +365,11 @@ async function resumeSavedCluster(
   name: string,
   playback = AUTOPLAY,
 ): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const cluster = { settings: settingsFrom({}, 'workers'), seed: DEFAULT_SEED, executor: 'workers' } as const;
-  const lab = await openOwnedLab({ name, cluster, resume: loadResumeState(name) });
+  const resume = loadResumeState(name);
+  // The release that left an unreadable record placed its keys with the protocol's defaults.
+  const config = resume.unreadable === undefined ? FIRST_CLUSTER : {};
+  const cluster = { settings: settingsFrom(config, 'workers'), seed: DEFAULT_SEED, executor: 'workers' } as const;
+  const lab = await openOwnedLab({ name, cluster, resume });
   await startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
 
   const { unreadable } = lab.opened;

@@ -267,7 +267,7 @@ it('the enlarged ring’s legend shows the uneven shares of the replicas that ra
 
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
   await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
-  expect(all('[data-mode=placement] [data-ring-client]')).toHaveLength(2);
+  expect(all('[data-mode=walk] [data-ring-client]')).toHaveLength(2);
   expect([isPluggedInto('phone', 'n4'), isPluggedInto('laptop', 'n1')]).toEqual([true, true]);
   expect(clientProblems()).toEqual([]);
 
@@ -275,7 +275,7 @@ it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', 
   await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
 });
 
-it('on a phone, the enlarged ring’s button and arrow cover no card or name', async () => {
+it('on a phone, the enlarged ring’s button and the clients cover no name', async () => {
   await mountLaboratory({ lab: await labAfter(SEATS), window: [390, 700], ui: { selectedKey: KEY } });
   useUiStore.setState({ isRingEnlarged: true });
   await expect.element(page.getByText(/^n5: 16 virtual nodes/)).toBeVisible();
@@ -286,9 +286,11 @@ it('on a phone, the enlarged ring’s button and arrow cover no card or name', a
       .filter((each) => boxesOverlap(each.getBoundingClientRect(), cover.getBoundingClientRect()))
       .map(({ textContent }) => textContent);
 
-  expect(drawn.map(({ textContent }) => textContent)).toContain(KEY);
+  expect(drawn.map(({ textContent }) => textContent)).toContain('1st');
   expect.soft(coveredBy(button('Shrink the hash ring').element())).toEqual([]);
-  expect(all('[data-selected-key] > g:first-child path').flatMap(coveredBy)).toEqual([]);
+  expect(all('[data-ring-client]').flatMap(coveredBy)).toEqual(
+    all('[data-ring-client]').map(({ textContent }) => textContent),
+  );
 });
 
 it('the ring that a join has enlarged can be shrunk during the join', async () => {

@@ -17,11 +17,11 @@ import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
 import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
-import { angleOf, TURN } from '../ring/geometry/ring-geometry';
+import { angleOf, pointAtAngle, TURN } from '../ring/geometry/ring-geometry';
 import { VersionsFigure } from '../versions/versions-figure';
 import { VersionsRow } from '../versions/versions-row';
 import { VersionsView } from '../versions/versions-view';
-import { walkOf } from '../walk/walk';
+import { placeOfToken, walkOf } from '../walk/walk';
 import { RingRow } from './ring-row';
 import { WalkFigure } from './walk-figure';
 
@@ -98,7 +98,10 @@ describe('the ring', () => {
     const lab = await createLab({ ...config, ...(skips === 10 && { tokensPerNode: 64 }) });
     const ring = ringOf(lab.config);
     const stepsOf = (key: string) =>
-      walkOf(ring, ring.tokenOf(key), { replicas: preferenceListOf(lab.config, key), fallbacks: [] }).steps;
+      walkOf(ring, placeOfToken(ring, ring.tokenOf(key)), {
+        replicas: preferenceListOf(lab.config, key),
+        fallbacks: [],
+      }).steps;
     const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
       (each) => stepsOf(each).length >= lab.config.n + skips,
     );
@@ -144,8 +147,8 @@ describe('the ring', () => {
       expect(drawnAngle('[data-row-key]', 'g:has(> [data-row-key]) > circle')).toBeCloseTo(angle, 1);
 
       await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-      await expect.poll(() => texts('[data-magnified-walk] [data-rank]')).toEqual(preferenceListOf(lab.config, key));
-      expect(drawnAngle('circle[data-part=key]', 'g:has(> [data-band])')).toBeCloseTo(angle, 1);
+      await expect.poll(() => texts('[data-enlarged-ring] [data-rank]')).toEqual(preferenceListOf(lab.config, key));
+      expect(drawnAngle('circle[data-part=key]', '[data-selected-key] > circle')).toBeCloseTo(angle, 1);
       expect(textProblems()).toEqual([]);
     },
   );
@@ -159,6 +162,71 @@ describe('the ring', () => {
     await mount(<WalkFigure />, { lab, size: WINDOW_ROOMS[0], ui: CART });
     expect(texts('[data-note=n5]')).toEqual(['cut off']);
     expect(texts('[data-note=n2]')).toEqual(['fallback']);
+  });
+
+  it('marks every node on the walk that the coordinator cannot reach', async () => {
+    await mountLesson('demo', 3);
+    await expect.poll(() => texts('[data-note]').filter((text) => text === 'cut off')).toHaveLength(3);
+    for (const node of ['n3', 'n4', 'n5']) expect(texts(`[data-note=${node}]`)).toContain('cut off');
+  });
+
+  /** Points at the ring where it has this angle. */
+  async function pointAt(degrees: number): Promise<void> {
+    const svg = one('svg[data-selected-key]');
+    const [frame, ring] = [svg, one('svg[data-selected-key] > circle')].map((each) => each.getBoundingClientRect());
+    assert(frame !== undefined && ring !== undefined, 'both are drawn');
+    const centre = { x: ring.x - frame.x + ring.width / 2, y: ring.y - frame.y + ring.height / 2 };
+    await userEvent.hover(svg, { position: pointAtAngle(centre, ring.width / 2, (degrees * TURN) / 360) });
+  }
+  const litCards = () => all('[data-probed=true]').map((card) => card.getAttribute('data-node'));
+
+  it('shows the walk from the pointer or the arrow keys, lights up its cards, and changes nothing', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ tokensPerNode: 3 }), ui: CART });
+    const own = preferenceListOf(lab.config, CART.selectedKey);
+    await expect.poll(() => texts('[data-rank]')).toEqual(own);
+
+    await pointAt(215);
+    await expect.poll(() => texts('[data-rank]')).toEqual(['n5', 'n4', 'n1']);
+    expect(litCards()).toEqual(['n1', 'n4', 'n5']);
+    await userEvent.hover(one('[data-figure=ring] h2'));
+    await expect.poll(litCards).toEqual([]);
+    expect(texts('[data-rank]')).toEqual(own);
+
+    const slider = page.getByRole('slider', { name: 'Place on the hash ring' });
+    slider.element().focus();
+    await userEvent.keyboard('{ArrowRight}');
+    await expect.element(slider).toHaveAttribute('aria-valuetext', 'Range 1 of 15: stored on n4, n1 and n2');
+    expect(texts('[data-rank]')).toEqual(['n4', 'n1', 'n2']);
+    await userEvent.tab();
+    await expect.poll(litCards).toEqual([]);
+    expect([useUiStore.getState().selectedKey, lab.commandLog()]).toEqual([CART.selectedKey, []]);
+  });
+
+  it('shows no walk from the pointer in a lesson', async () => {
+    await mountLesson('demo', 0);
+    await expect.poll(() => all('[data-bead]')).toHaveLength(20);
+    await pointAt(215);
+    await userEvent.hover(one('[data-bead=n5]'));
+    await expect.poll(() => all('[data-tokens-of=n5]')).toHaveLength(1);
+    expect(all('[data-probed], [data-probe]')).toEqual([]);
+  });
+
+  it('names the keys on the enlarged ring, where a click chooses one and a drag cuts nothing', async () => {
+    const lab = await createLab({ tokensPerNode: 3 });
+    for (const key of ['user:42', 'stock:lamp', 'cart:alice']) await lab.put(key, 'pen');
+    await mountLaboratory({ lab, ui: { ...CART, isRingEnlarged: true } });
+    await expect.poll(() => texts('[data-key-name]')).toEqual(['stock:lamp', 'user:42']);
+    expect(all('[data-band]')).toEqual([]);
+    expect(textProblems()).toEqual([]);
+
+    await userEvent.hover(page.getByText(/^n2: 3 virtual nodes, \d+%$/));
+    await expect.poll(() => one('[data-ranges-of=n2]').getAttribute('d')?.match(/M/g)).toHaveLength(3);
+
+    await userEvent.click(one('[data-key-name="user:42"] text'));
+    await expect.poll(() => texts('[data-rank]')).toEqual(preferenceListOf(lab.config, 'user:42'));
+
+    await userEvent.dragAndDrop(one('[data-bead=n1]'), one('[data-card=n3]'));
+    expect([lab.view('links').cut.size, getSelection()?.toString()]).toEqual([0, '']);
   });
 
   it('counts the tokens in the middle of a ring without a key', async () => {
@@ -467,7 +535,9 @@ describe('the figures of data', () => {
 
     it('has all differences of the pair marked in Merkle', async () => {
       await mount(<MerkleView />, { lab: await forkedSeat(), ui, size: [1110, 525] });
-      await expect.poll(() => textsOf('[data-differs]')).toEqual(['holder: ana', 'price: 80', 'holder: ben', 'price: 95']);
+      await expect
+        .poll(() => textsOf('[data-differs]'))
+        .toEqual(['holder: ana', 'price: 80', 'holder: ben', 'price: 95']);
       await screenshot('merkle view');
       expect(textProblems()).toEqual([]);
     });

@@ -12,12 +12,14 @@ const MAX_CHARACTERS = 40;
 /** A walk is usually too short to see, so each of its stops gets this angle. */
 const STOP_ANGLE = 0.56;
 const MAX_STOPS = 10;
+const STOP_COLOURS = { replica: 'var(--accent)', fallback: 'var(--warn)', skipped: 'none' };
 
 /** As in the figure, zero is at the top and the key is at its own angle. */
 export function RingRow() {
   const model = usePlacement();
   const { placement, walk: { start, steps = [] } = {} } = model;
   const stops = steps.filter(({ kind }) => kind !== 'skipped').slice(0, MAX_STOPS);
+  const unreachable = [...model.down, ...(model.cutOff ?? [])];
   const dotAt = (angle: number) => {
     const { x, y } = pointAtAngle(ORIGIN, RADIUS, angle);
     return { cx: x, cy: y };
@@ -40,7 +42,7 @@ export function RingRow() {
                 key={node}
                 {...dotAt(start + (i + 1) * STOP_ANGLE)}
                 r="3.5"
-                fill={model.down.includes(node) ? 'var(--bad)' : kind === 'fallback' ? 'var(--warn)' : 'var(--accent)'}
+                fill={unreachable.includes(node) ? 'var(--bad)' : STOP_COLOURS[kind]}
               />
             ))}
             <circle data-row-key="" {...dotAt(start)} r="3.5" fill="var(--ink)" />

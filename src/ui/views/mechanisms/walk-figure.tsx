@@ -1,10 +1,11 @@
 // The figure of the hash ring: its title, the ring with the key's walk, and a note that says how to read it.
 import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
 import { useSize } from '../../browser/use-size';
 import { nodeListText } from '../../format/numbers';
 import { FigureFrame } from '../common/figure-frame';
-import { type PlacementModel, ringText, usePlacement } from './use-placement';
+import { useProbe } from '../common/pointed-node';
+import { PROBE_FOCUS, ProbeSlider } from './probe-slider';
+import { descriptionOf, type PlacementModel, usePlacement } from './use-placement';
 import { WalkRing } from './walk-ring';
 
 /** In a frame that is this much wider than high, the note stands beside the ring and leaves it the whole height. */
@@ -16,13 +17,14 @@ export function WalkFigure() {
   const model = usePlacement();
   const [frame, size] = useSize<HTMLDivElement>();
   const isWide = size !== undefined && size.width >= WIDE_RATIO * size.height;
-  const note = noteOf(model);
+  const probed = useProbe(({ probe }) => probe?.replicas);
+  const note = probed ? `A key at this place is stored on ${nodeListText(probed)}.` : noteOf(model);
 
   return (
-    <div ref={frame} className="size-full min-h-0">
+    <div ref={frame} className={`relative size-full min-h-0 ${PROBE_FOCUS}`}>
       <FigureFrame
-        title={model.placement === undefined ? 'The hash ring' : `Where ${model.placement.name} is stored`}
-        description={[...descriptionOf(model), ...(isWide ? [note] : [])].join(' ')}
+        title={model.placement === undefined || probed ? 'The hash ring' : `Where ${model.placement.name} is stored`}
+        description={[...descriptionOf(model), ...(isWide ? [noteOf(model)] : [])].join(' ')}
         note={isWide ? undefined : <span className="block min-h-[2lh]">{note}</span>}
       >
         {(room) =>
@@ -36,19 +38,9 @@ export function WalkFigure() {
           )
         }
       </FigureFrame>
+      <ProbeSlider model={model} />
     </div>
   );
-}
-
-function descriptionOf(model: PlacementModel): readonly string[] {
-  const { name, replicas = [], fallbacks = [] } = model.placement ?? {};
-  const down = [...replicas, ...fallbacks].filter((node) => model.down.includes(node));
-
-  return [
-    `A hash ring with ${ringText(model)}.`,
-    ...(replicas.length > 0 ? [`The walk from the hash of ${name} finds ${joinWithAnd(replicas)}.`] : []),
-    ...(down.length > 0 ? [`Down: ${joinWithAnd(down)}.`] : []),
-  ];
 }
 
 function noteOf(model: PlacementModel): string {

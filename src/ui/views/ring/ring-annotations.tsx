@@ -1,8 +1,6 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
 import { useContext } from 'react';
-import { isFillKey } from '../../../trace/story/sample-writes';
-import { isGeneratedKey } from '../../../trace/views/load-views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { displayedStep, visibleComparisonRuns } from '../../session/active-lesson';
@@ -20,9 +18,9 @@ import { NetworkHeader } from './controls/network-header';
 import { RingToolbar } from './controls/ring-toolbar';
 import { ShrinkButton } from './controls/shrink-button';
 import { TokenHandle } from './controls/token-handle';
-import { type Label, NODE_LOOKS, type NodeLook } from './geometry/label';
+import { type Label, NODE_LOOKS } from './geometry/label';
 import { alongBand } from './geometry/label-placement';
-import { angleOf, pointAtAngle } from './geometry/ring-geometry';
+import { angleOf } from './geometry/ring-geometry';
 import { LabelLayer } from './labels/label-layer';
 import { describeLabels } from './labels/label-text';
 import { panelHeadings } from './labels/panel-headings';
@@ -33,7 +31,7 @@ import { transferArrows } from './messages/transfer-lines';
 import { annotationsOf } from './scene/annotations';
 import { MovableTokenContext } from './scene/movable-token';
 import { keyChip } from './scene/moving-keys';
-import { keyNames, ringFontPx } from './scene/selected-key';
+import { ringFontPx } from './scene/selected-key';
 import { useStableValue } from './scene/use-stable-value';
 
 const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
@@ -120,30 +118,16 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
   );
 }
 
-/** More names than this would crowd the enlarged ring. */
-const MAX_NAMED_KEYS = 10;
-
-/** Names the key that a join follows or, on the enlarged ring, the user's latest keys. */
+/** Names the key that a join follows. */
 function dotLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>): readonly Label[] {
-  const { layout, ring, join, isStudied } = frame;
-  const labelOf = (key: string, look: NodeLook): Label => {
-    const angle = angleOf(ring.placeOf(ring.tokenOf(key)));
-    const names = join ? [keyChip(view, key).short.text] : keyNames(key, () => view.versions.keys());
-    return {
-      fontPx: ringFontPx(frame),
-      forms: names.map((text) => [{ text, fill: look.ink }]),
-      zones: alongBand(layout, angle),
-      subject: scene.dots.find((dot) => dot.key === key)?.at ?? pointAtAngle(layout.centre, layout.inner, angle),
-      frame: look.frame,
-    };
-  };
-  if (join) return scene.dots.map(({ key }) => labelOf(key, NODE_LOOKS.acting));
-  if (!isStudied || scene.hidesUserText) return [];
+  const { layout, ring, join } = frame;
+  if (join === undefined) return [];
 
-  const { name, magnified } = scene.selectedKey ?? {};
-  const own = scene.dots.filter(({ key }) => key !== name && !isFillKey(view, key) && !isGeneratedKey(view.loads, key));
-  return [
-    ...(name !== undefined && magnified ? [labelOf(name, NODE_LOOKS.plain)] : []),
-    ...own.slice(-MAX_NAMED_KEYS).map(({ key }) => labelOf(key, NODE_LOOKS.bystander)),
-  ];
+  return scene.dots.map(({ key, at }) => ({
+    fontPx: ringFontPx(frame),
+    forms: [[{ text: keyChip(view, key).short.text, fill: NODE_LOOKS.acting.ink }]],
+    zones: alongBand(layout, angleOf(ring.placeOf(ring.tokenOf(key)))),
+    subject: at,
+    frame: NODE_LOOKS.acting.frame,
+  }));
 }

@@ -7,7 +7,7 @@ import { RingBand } from './band/ring-band';
 import type { LayerProps } from './cards/use-network';
 import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
-import { hasRing } from './layout/ring-mode';
+import { hasBand, hasRing } from './layout/ring-mode';
 import { RingLinks } from './links/ring-links';
 import { ringSummary } from './scene/node-status';
 
@@ -20,7 +20,6 @@ const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
 const KeyWalkMarks = prefetchedComponent(async () => (await import('./band/key-walk-marks')).KeyWalkMarks);
-const MagnifiedWalk = prefetchedComponent(async () => (await import('./band/walk-marks')).MagnifiedWalk);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
@@ -33,7 +32,7 @@ interface RingDrawingProps extends LayerProps {
 export function RingDrawing(props: RingDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout } = frame;
-  const { name, isNamed, magnified } = scene.selectedKey ?? {};
+  const { name, isNamed } = scene.selectedKey ?? {};
 
   return (
     <svg
@@ -47,8 +46,7 @@ export function RingDrawing(props: RingDrawingProps) {
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
-      {magnified && <MagnifiedWalk layout={magnified} bandRadius={layout.inner} />}
-      {hasRing(frame.mode) && <HashRing {...props} />}
+      {hasBand(frame.mode) && <HashRing {...props} />}
       <RingLinks
         links={network.links}
         hovered={target?.kind === 'link' ? target.link.id : undefined}

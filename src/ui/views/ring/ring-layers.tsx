@@ -20,6 +20,7 @@ import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
 
+const EnlargedRing = prefetchedComponent(async () => (await import('../mechanisms/enlarged-ring')).EnlargedRing);
 const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
@@ -117,6 +118,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
           </ul>
         </section>
       </div>
+      {mode === 'walk' && <EnlargedRing {...{ frame, scene, view }} />}
       <RingAnnotations
         {...{ frame, scene, network, view, hasHeader }}
         theme={isNeutral ? { ...theme, versions: [] } : theme}

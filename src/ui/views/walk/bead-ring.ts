@@ -7,7 +7,13 @@ import { type Box, boxAround, centreOf } from '../ring/geometry/label-placement'
 import { type Point, pointAtAngle, TURN } from '../ring/geometry/ring-geometry';
 import { estimateWidth, LABEL_FONT_PX } from '../ring/geometry/text-fit';
 import { type Bead, type BeadSpacing, type Beads, magnifyBeads, spreadAllBeads } from './beads';
-import type { Walk } from './walk';
+import type { Place, Walk } from './walk';
+
+export interface KnownKey extends Place {
+  readonly key: string;
+  /** Its short name. Without one, it is only a dot. */
+  readonly name: string | undefined;
+}
 
 /** What the drawing shows. It has nothing that a lesson hides. */
 export interface WalkModel {
@@ -16,23 +22,21 @@ export interface WalkModel {
   readonly walk: Walk | undefined;
   /** The texts that can name the key, longest first. */
   readonly keyNames: readonly string[];
+  /** The keys besides the walk's own. The first get their names placed first. */
+  readonly otherKeys?: readonly KnownKey[];
   readonly down: readonly NodeId[];
-  /** The nodes that have a cut link to one of the key's fallbacks. */
+  /** The running nodes that the key's coordinator or fallbacks cannot reach. */
   readonly cutOff?: readonly NodeId[];
   /** Whether the tokens that are not on the walk are left out. */
   readonly hasOnlyWalk?: boolean;
   /** The name of the place at the top, where the hashes wrap around. */
   readonly zero?: string | undefined;
-  /** Replaces the look of a running replica, where nodes have colours. */
-  readonly replicaLook?: ((node: NodeId) => NodeLook) | undefined;
 }
 
 export interface WalkRoom {
   /** Everything stays inside it. */
   readonly bounds: Box;
   readonly fontPx: number;
-  /** Set if the drawing is inside the enlarged ring's band, which has the other tokens. The bounds enclose a circle. */
-  readonly isInsideBand?: boolean;
 }
 
 export interface RingOfBeads extends Omit<Beads, 'beads'> {
@@ -51,7 +55,7 @@ export interface RingOfBeads extends Omit<Beads, 'beads'> {
   readonly beads: readonly (Bead & { readonly label: PlacedLabel })[];
 }
 
-const MAX_NAMED_TOKENS = 24;
+const MAX_NAMED_TOKENS = 40;
 /** Named beads take at most this share of the ring if a smaller font allows it, so that uneven ranges still show. */
 const COMFORTABLE_SHARE = 0.88;
 /** Beyond the whole ring, the gaps between the beads shrink, which is better than losing their names. */
@@ -73,8 +77,7 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
   const smallest = sizeRing(model, room, LABEL_FONT_PX);
   const shareOf = (count: number, { spacing }: RingSize) => (count * (spacing.bead + spacing.gap)) / TURN;
 
-  const namesAll =
-    !room.isInsideBand && tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE;
+  const namesAll = tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE;
   const count = namesAll ? tokens.length : LENS_BEADS;
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
   const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);
@@ -115,11 +118,11 @@ const LOOKS = {
   skipped: { ink: 'var(--ink-2)', frame: { fill: 'var(--panel)', stroke: 'var(--field-line)', isDashed: true } },
 } as const;
 
-function lookOf({ down, replicaLook }: WalkModel, { node, step, more, scale }: Bead): NodeLook {
+function lookOf({ down, cutOff = [] }: WalkModel, { node, step, more, scale }: Bead): NodeLook {
   if (more !== undefined) return NODE_LOOKS.plain;
   if (down.includes(node)) return NODE_LOOKS.down;
   if (step === undefined) return scale < 1 ? NODE_LOOKS.bystander : LOOKS.passive;
-  return step.kind === 'replica' && replicaLook !== undefined ? replicaLook(node) : LOOKS[step.kind];
+  return cutOff.includes(node) ? NODE_LOOKS.down : LOOKS[step.kind];
 }
 
 function beadLabel(

@@ -1,8 +1,9 @@
 // Chooses the tokens that are drawn as beads, and their angles. If all tokens fit, each has a place that no key changes.
 // Otherwise a lens magnifies the key's walk in place. Either way, the beads keep the order of their tokens.
-import { angleOf, type Token, TURN } from '../ring/geometry/ring-geometry';
+import { countWhile } from '../../../base/collections';
+import { angleOf, clamp, rangeAt, type Token, TURN } from '../ring/geometry/ring-geometry';
 import { spreadAngles } from '../ring/geometry/token-positions';
-import { angleAfter, type Walk, type WalkStep } from './walk';
+import { angleAfter, type Place, type Walk, type WalkStep } from './walk';
 
 export interface Bead extends Token {
   /** Where it is drawn. On a walk, it is never less than the key's angle. */
@@ -19,6 +20,10 @@ export interface Beads {
   readonly beads: readonly Bead[];
   readonly keyAngle: number | undefined;
   readonly lens?: { readonly start: number; readonly end: number };
+  /** Returns the angle at which a place is drawn. */
+  readonly drawnAngle: (place: Place) => number;
+  /** Returns the place from which a walk would be drawn at this angle, which is between 0 and 2π. */
+  readonly placeAt: (angle: number) => Place;
 }
 
 /** Lengths along the ring, as angles. */
@@ -28,6 +33,9 @@ export interface BeadSpacing {
   readonly gap: number;
 }
 
+/** A token ends its range, so a place in the next range is at least this share of it further on. */
+const LEAST_SHARE = 0.001;
+
 /** Names every token. Crowded beads move apart, but none passes zero, and the key stays between its two neighbours. */
 export function spreadAllBeads(tokens: readonly Token[], walk: Walk | undefined, { bead, gap }: BeadSpacing): Beads {
   const pitch = Math.min(bead + gap, TURN / tokens.length);
@@ -36,17 +44,33 @@ export function spreadAllBeads(tokens: readonly Token[], walk: Walk | undefined,
     Math.min(Math.max(angle, (i + 0.5) * pitch), TURN - (tokens.length - i - 0.5) * pitch),
   );
   const beads = tokens.map((token, i): Bead => ({ ...token, angle: angles[i] ?? 0, scale: 1 }));
-  if (walk === undefined) return { beads, keyAngle: undefined };
 
-  const { start, first, steps } = walk;
-  const next = start > (exact.at(-1) ?? 0) ? tokens.length : first;
-  const [from, to] = [exact[next - 1] ?? 0, exact[next] ?? TURN];
-  const earliest = (angles[next - 1] ?? -pitch / 2) + pitch / 2;
-  const latest = (angles[next] ?? TURN + pitch / 2) - pitch / 2;
-  const keyAngle = earliest + (latest - earliest) * (to > from ? (start - from) / (to - from) : 1);
+  // Zero divides the first token's range into two gaps. The second follows the last token.
+  const gapOf = ({ start, first }: Place) => (first === 0 && start > (exact[0] ?? 0) ? tokens.length : first);
+  const endsOf = (next: number) => ({
+    from: exact[next - 1] ?? 0,
+    to: exact[next] ?? TURN,
+    earliest: (angles[next - 1] ?? -pitch / 2) + pitch / 2,
+    latest: (angles[next] ?? TURN + pitch / 2) - pitch / 2,
+  });
+  const drawnAngle = (place: Place) => {
+    const { from, to, earliest, latest } = endsOf(gapOf(place));
+    return earliest + (latest - earliest) * (to > from ? (place.start - from) / (to - from) : 1);
+  };
+  const placeAt = (angle: number): Place => {
+    const next = countWhile(angles, (each) => each < angle);
+    const { from, to, earliest, latest } = endsOf(next);
+    if (next === tokens.length && to <= from) return placeAt(0); // the last token is at the very end
 
+    const share = latest > earliest ? clamp((angle - earliest) / (latest - earliest), LEAST_SHARE, 1) : 0.5;
+    return { start: from + share * (to - from), first: next % tokens.length };
+  };
+  if (walk === undefined) return { beads, keyAngle: undefined, drawnAngle, placeAt };
+
+  const next = gapOf(walk);
   const wrapped = beads.slice(0, next).map((each) => ({ ...each, angle: each.angle + TURN }));
-  return { keyAngle, beads: [...beads.slice(next), ...wrapped].map((each, i) => ({ ...each, step: steps[i] })) };
+  const walked = [...beads.slice(next), ...wrapped].map((each, i) => ({ ...each, step: walk.steps[i] }));
+  return { beads: walked, keyAngle: drawnAngle(walk), drawnAngle, placeAt };
 }
 
 /** The scales of the beads on each side of the walk, from the walk outwards. The first that has room is used. */
@@ -73,8 +97,20 @@ function* formsOf(steps: readonly WalkStep[]): Generator<readonly Stop[]> {
     yield [...stops.slice(0, kept), { ...last, more: stops.length - kept }];
 }
 
+type Lens = Pick<Beads, 'beads' | 'keyAngle' | 'lens'>;
+
 /** Leaves the key at its own angle, and stretches its walk from there. Without room or a walk, there are no beads. */
 export function magnifyBeads(tokens: readonly Token[], walk: Walk | undefined, spacing: BeadSpacing): Beads {
+  const lens = fittingLens(tokens, walk, spacing);
+  const bend = bendingBy(lens);
+  return {
+    ...lens,
+    drawnAngle: ({ start }) => bend(start),
+    placeAt: (start) => ({ start, first: rangeAt(tokens, start) }),
+  };
+}
+
+function fittingLens(tokens: readonly Token[], walk: Walk | undefined, spacing: BeadSpacing): Lens {
   const { bead, gap } = spacing;
   if (walk === undefined || walk.steps.length === 0) return { beads: [], keyAngle: walk?.start };
 
@@ -96,7 +132,7 @@ interface LensForm {
   readonly spare: number;
 }
 
-function lensOver(tokens: readonly Token[], walk: Walk, form: LensForm, { bead, gap }: BeadSpacing): Beads {
+function lensOver(tokens: readonly Token[], walk: Walk, form: LensForm, { bead, gap }: BeadSpacing): Lens {
   const { start, first, steps } = walk;
   const { stops, flank, spare } = form;
   const span = (steps.at(-1)?.angle ?? start) - start;
@@ -130,11 +166,9 @@ function lensOver(tokens: readonly Token[], walk: Walk, form: LensForm, { bead, 
 /** The share of the ring outside the lens, on each of its sides, in which tokens give way to it. */
 const SQUEEZED = 0.3;
 
-/** Returns the tokens that have no bead, with their angles. Only those in or near the lens are not at their own. */
-export function ticksBeside(tokens: readonly Token[], { beads, keyAngle = 0, lens }: Beads) {
-  const drawn = new Set(beads.map(({ token }) => token));
-  const rest = tokens.filter(({ token }) => !drawn.has(token));
-  if (lens === undefined) return rest.map(({ node, token }) => ({ node, angle: angleOf(token) }));
+/** Returns a function from a real angle to the drawn one. They differ only in or near the lens. */
+function bendingBy({ beads, keyAngle = 0, lens }: Lens): (angle: number) => number {
+  if (lens === undefined) return (angle) => angle;
 
   // Each anchor has its real and its drawn distance from the key.
   const anchorOf = ({ token, angle }: Bead) => ({
@@ -151,11 +185,18 @@ export function ticksBeside(tokens: readonly Token[], { beads, keyAngle = 0, len
     .map((at) => ({ real: at, drawn: at }));
   const anchors = [...ahead, { real: realFrom, drawn: from }, ...unmoved, { real: realTo, drawn: to }, ...behind];
 
-  return rest.map(({ node, token }) => {
-    const real = angleAfter(keyAngle, token);
+  return (angle) => {
+    const real = (angle - keyAngle + TURN) % TURN;
     const next = anchors.findIndex((anchor) => anchor.real > real);
     const [a, b] = [anchors[next - 1], anchors[next]];
-    const distance = a && b ? a.drawn + ((b.drawn - a.drawn) * (real - a.real)) / (b.real - a.real) : real;
-    return { node, angle: keyAngle + distance };
-  });
+    return keyAngle + (a && b ? a.drawn + ((b.drawn - a.drawn) * (real - a.real)) / (b.real - a.real) : real);
+  };
+}
+
+/** Returns the tokens that have no bead, with the angles at which they are drawn. */
+export function ticksBeside(tokens: readonly Token[], { beads, drawnAngle }: Beads) {
+  const drawn = new Set(beads.map(({ token }) => token));
+  return tokens.flatMap(({ node, token }, first) =>
+    drawn.has(token) ? [] : { node, angle: drawnAngle({ start: angleOf(token), first }) },
+  );
 }

@@ -7,16 +7,14 @@ import {
   type Box,
   besideBand,
   boxAround,
-  distanceToFarthestCorner,
   insetBox,
-  type LabelPlacer,
   labelPlacer,
   nearestOnEdge,
 } from '../ring/geometry/label-placement';
 import { interpolatePoint, type Point, pointAtAngle } from '../ring/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../ring/geometry/text-fit';
 import { ordinal } from '../ring/geometry/token-text';
-import type { RingOfBeads, WalkModel, WalkRoom } from './bead-ring';
+import type { KnownKey, RingOfBeads, WalkModel } from './bead-ring';
 import type { Bead } from './beads';
 
 export interface WalkLayout extends RingOfBeads {
@@ -41,7 +39,7 @@ export function withLabels(ring: RingOfBeads): WalkLayout {
 
   const placeAll = (labels: readonly Label[], reserved: readonly Box[] = []) =>
     labels.flatMap((label) => {
-      const placed = placeLabel(label, placerIn(room, band, [...taken, ...reserved]));
+      const placed = placeLabel(label, labelPlacer(room.bounds, [...taken, ...reserved], band));
       if (placed === undefined) return [];
 
       const { box, subject } = placed;
@@ -64,14 +62,15 @@ export function withLabels(ring: RingOfBeads): WalkLayout {
   const key = placeAll(keyLabel(model, band, ring));
   const lens = placeAll(
     lensLabels(band, ring)
-      .filter((label) => placeLabel(label, placerIn(room, band, taken)))
+      .filter((label) => placeLabel(label, labelPlacer(room.bounds, taken, band)))
       .slice(0, 1),
   );
   const zero = placeAll(
     zeroLabel(band, ring),
     ordinals.map(({ box }) => insetBox(box, -2 * ring.fontPx, 0)),
   );
-  return { ...ring, labels: [...ordinals, ...notes, ...key, ...lens, ...zero] };
+  const others = placeAll((model.otherKeys ?? []).flatMap((other) => otherKeyLabel(band, ring, other)));
+  return { ...ring, labels: [...ordinals, ...notes, ...key, ...lens, ...zero, ...others] };
 }
 
 const isStop = ({ step }: Bead): boolean => step?.rank !== undefined;
@@ -83,13 +82,6 @@ const lineBoxes = (from: Point, to: Point): readonly Box[] =>
   Array.from({ length: LINE_BOXES.count }, (_, i) =>
     boxAround(interpolatePoint(from, to, i / LINE_BOXES.count), LINE_BOXES.sizePx, LINE_BOXES.sizePx),
   );
-
-function placerIn({ bounds, isInsideBand }: WalkRoom, band: Band, taken: readonly Box[]) {
-  const place = labelPlacer(bounds, taken, band);
-  const placeInCircle: LabelPlacer = (boxes) =>
-    place([...boxes].filter((box) => distanceToFarthestCorner(box, band.centre) <= bounds.width / 2));
-  return isInsideBand ? placeInCircle : place;
-}
 
 const smallPx = ({ fontPx }: RingOfBeads): number => Math.max(LABEL_FONT_PX, 0.86 * fontPx);
 
@@ -110,16 +102,15 @@ function notesOf({ ring, down, cutOff = [] }: WalkModel, { node, step, more }: B
   if (step.reason === 'datacenter')
     return [`enough in ${truncateMiddle(ring.datacenters.get(node) ?? '', MAX_DATACENTER_CHARACTERS)}`, 'skipped'];
   if (down.includes(node)) return step.kind === 'fallback' ? ['fallback, down', 'down'] : ['down'];
-  if (step.kind === 'skipped' && cutOff.includes(node)) return ['cut off'];
+  if (cutOff.includes(node)) return step.kind === 'fallback' ? ['fallback, cut off', 'cut off'] : ['cut off'];
   return step.kind === 'replica' ? [] : [step.kind];
 }
 
 function noteLabel(model: WalkModel, band: Band, ring: RingOfBeads, bead: Bead): Label[] {
   const { angle, step } = bead;
   const colour = step?.kind === 'fallback' ? 'var(--warn)' : QUIET.fill;
-  const forms = notesOf(model, bead).map((text) => [
-    { ...QUIET, text, fill: text.endsWith('down') ? NODE_LOOKS.down.ink : colour },
-  ]);
+  const isFault = step?.reason === undefined && [...model.down, ...(model.cutOff ?? [])].includes(bead.node);
+  const forms = notesOf(model, bead).map((text) => [{ ...QUIET, text, fill: isFault ? NODE_LOOKS.down.ink : colour }]);
   if (forms.length === 0) return [];
 
   const zones = [
@@ -139,6 +130,18 @@ function keyLabel({ keyNames }: WalkModel, band: Band, { keyAngle, radius, fontP
   );
   const subject = pointAtAngle(band.centre, radius, keyAngle);
   return [{ part: 'key', fontPx, forms, zones, subject, frame: KEY_LOOK.frame }];
+}
+
+function otherKeyLabel(band: Band, ring: RingOfBeads, other: KnownKey): Label[] {
+  if (other.name === undefined) return [];
+
+  const angle = ring.drawnAngle(other);
+  const forms = [[{ text: other.name, fill: 'var(--ink)', weight: 500 }]];
+  const zones = [[0], [-0.12, 0.12, -0.25, 0.25]].flatMap((turns) =>
+    [inside(FAR), FAR].map((gaps) => besideBand(band, angle, gaps, turns)),
+  );
+  const subject = pointAtAngle(band.centre, ring.radius, angle);
+  return [{ fontPx: smallPx(ring), forms, zones, subject, data: { 'data-key-name': other.key } }];
 }
 
 /** Points at the end of the lens, or else at its start. */

@@ -5,10 +5,11 @@ import { ringOf } from '../../../lab/settings/ring-queries';
 import { defaultSettings } from '../../../lab/settings/validate-settings';
 import { layoutProblems } from '../picture/testing/layout-problems';
 import { centreOf } from '../ring/geometry/label-placement';
-import { angleOf, distance, TURN } from '../ring/geometry/ring-geometry';
+import { angleOf, distance, pointAtAngle, TURN } from '../ring/geometry/ring-geometry';
 import { layOutBeads } from './bead-ring';
 import { ticksBeside } from './beads';
-import { walkOf } from './walk';
+import { ringTargetAt } from './ring-target';
+import { placeOfToken, walkOf } from './walk';
 import { withLabels } from './walk-layout';
 
 type Config = Parameters<typeof defaultSettings>[0];
@@ -23,7 +24,11 @@ function drawingOf(config: Config, key: string, { fallbackCount = 0, room = LAPT
   const token = ring.tokenOf(key);
   const replicas = ring.preference(token, n);
   const fallbacks = ring.walk(token).slice(n, n + fallbackCount);
-  const walk = walkOf(ring, token, { replicas, fallbacks, isPerDatacenter: replicasPerDc !== undefined });
+  const walk = walkOf(ring, placeOfToken(ring, token), {
+    replicas,
+    fallbacks,
+    isPerDatacenter: replicasPerDc !== undefined,
+  });
 
   const model = { ring, walk, keyNames: [`hash(${key})`, 'key'], down: replicas.slice(0, fallbackCount), zero: '0°' };
   const layout = withLabels(layOutBeads(model, { bounds: { x: 0, y: 0, ...room }, fontPx: room.fontPx }));
@@ -66,7 +71,10 @@ describe('the walk from a key', () => {
 
   it('ignores a fallback that has left the ring', () => {
     const { ring, order } = drawingOf({}, 'cart:alice');
-    const { steps } = walkOf(ring, ring.tokenOf('cart:alice'), { replicas: order, fallbacks: [nodeId('gone')] });
+    const { steps } = walkOf(ring, placeOfToken(ring, ring.tokenOf('cart:alice')), {
+      replicas: order,
+      fallbacks: [nodeId('gone')],
+    });
     expect(steps).toHaveLength(5);
   });
 });
@@ -138,6 +146,51 @@ function expectTrueDrawings(seed: number, count: number): void {
 
 it('draws the tokens in their order and the real preference list, without overlaps', () => expectTrueDrawings(1, 30));
 it('draws true walks on hundreds of rings', { tags: 'long' }, () => expectTrueDrawings(2, 600));
+
+it.each([
+  ...[1, 2, 3, 4, 8, 16, 256].map((tokensPerNode): Config => ({ tokensPerNode })),
+  { nodes: 8, tokensPerNode: 3 },
+  { nodes: 1, n: 1, r: 1, w: 1, tokensPerNode: 1 },
+  { nodes: ['a', 'a', 'b', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack })), tokensPerNode: 3 },
+  { placement: 'equal-partitions', partitions: 16 },
+] satisfies Config[])('the walk from the pointer is the preference list of a key there, with %j', (config) => {
+  const { ring, layout: atRest } = drawingOf(config, 'cart:alice');
+  const { n } = defaultSettings(config);
+  const ranges = new Set<number>();
+
+  for (let degrees = 0.5; degrees < 360; degrees += 3) {
+    const angle = (degrees * TURN) / 360;
+    const { node, place } = ringTargetAt(
+      atRest,
+      [],
+      pointAtAngle(atRest.centre, atRest.radius + atRest.halfWidth + 7, angle),
+    );
+    if (place === undefined || node !== undefined) continue;
+
+    // The protocol's answer for a key whose hash is at that place.
+    const token = BigInt(Math.floor((place.start / TURN - 1e-12) * 2 ** 64)) - 2n ** 63n;
+    const expected = ring.preference(BigInt.asIntN(64, token), n);
+    const walk = walkOf(ring, place, { replicas: ring.homeReplicasOf(place.first, n), fallbacks: [] });
+    const { beads, keyAngle = Number.NaN, spacing } = layOutBeads({ ...atRest.model, walk }, atRest.room);
+    const stops = beads.flatMap(({ node, step }) => (step?.rank === undefined ? [] : { node, rank: step.rank }));
+    expect(
+      stops.sort((a, b) => a.rank - b.rank).map(({ node }) => node),
+      `${degrees}°`,
+    ).toEqual(expected);
+
+    // As drawn, the walk starts beside the pointer, and its first bead is the next one clockwise.
+    const fromPointer = (bead: { readonly angle: number }) => (bead.angle - angle + TURN) % TURN;
+    const apart = fromPointer({ angle: keyAngle });
+    expect(Math.min(apart, TURN - apart), `${degrees}°`).toBeLessThanOrEqual((spacing.bead + spacing.gap) / 2 + 0.01);
+    expect(beads.toSorted((a, b) => fromPointer(a) - fromPointer(b))[0]?.node, `${degrees}°`).toBe(expected[0]);
+    ranges.add(place.first);
+  }
+  for (const bead of atRest.beads.filter(({ scale }) => scale === 1)) {
+    const { node, place } = ringTargetAt(atRest, [], centreOf(bead.label.box));
+    expect([node, place && ring.tokens[place.first]?.token]).toEqual([bead.node, atRest.lens ? undefined : bead.token]);
+  }
+  expect(ranges.size).toBeGreaterThanOrEqual(Math.min(ring.tokens.length, 15));
+});
 
 it('leaves the tokens that are far from the lens at their own angles', () => {
   const { ring, layout } = drawingOf({}, 'cart:alice');

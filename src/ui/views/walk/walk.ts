@@ -15,12 +15,21 @@ export interface WalkStep {
   readonly reason?: 'again' | 'rack' | 'datacenter';
 }
 
-export interface Walk {
-  /** The key's angle on the ring. */
+/** A point of the ring, such as a key's hash. */
+export interface Place {
+  /** Its angle on a ring that is drawn to scale. */
   readonly start: number;
-  /** The index of the first token at or after the key. */
+  /** The index of the first token at or after it. */
   readonly first: number;
-  /** One step for each token, from that one on. */
+}
+
+export const placeOfToken = (ring: Ring, token: bigint): Place => ({
+  start: angleOf(ring.placeOf(token)),
+  first: ring.arcOf(token),
+});
+
+export interface Walk extends Place {
+  /** One step for each token, from the first on. */
   readonly steps: readonly WalkStep[];
 }
 
@@ -31,10 +40,9 @@ export interface WalkTargets {
   readonly isPerDatacenter?: boolean | undefined;
 }
 
-export function walkOf(ring: Ring, keyToken: bigint, { replicas, fallbacks, isPerDatacenter }: WalkTargets): Walk {
+export function walkOf(ring: Ring, { start, first }: Place, targets: WalkTargets): Walk {
+  const { replicas, fallbacks, isPerDatacenter } = targets;
   const { tokens, datacenters } = ring;
-  const start = angleOf(ring.placeOf(keyToken));
-  const first = ring.arcOf(keyToken);
   // A node that has left the ring can still hold a hint.
   const order = [...replicas, ...fallbacks.filter((node) => ring.nodes.includes(node))];
   const missing = new Set(order);

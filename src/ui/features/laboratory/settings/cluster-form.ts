@@ -1,4 +1,5 @@
 // Converts between the new-cluster form's values and a cluster config.
+import { pageTokensPerNode } from '../../../../lab/settings/page-tokens';
 import type { Settings } from '../../../../trace/events/event';
 import type { ConfigInput } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
@@ -26,6 +27,12 @@ export interface ClusterForm {
 export const clusterFormOf = (settings: Settings): ClusterForm => ({
   values: toFormValues(settings),
   nodes: toNodeFormValues(settings),
+});
+
+/** Sets the tokens per node to the page's default for the form's nodes. */
+export const withDefaultTokens = ({ values, nodes }: ClusterForm): ClusterForm => ({
+  values: { ...values, tokensPerNode: String(pageTokensPerNode(nodes)) },
+  nodes,
 });
 
 const settingsForDatacenters = (datacenters: readonly string[]) =>

@@ -6,6 +6,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
 import { isStandIn } from '../../../../lab/browser-session/page-lab';
+import { pageTokensPerNode } from '../../../../lab/settings/page-tokens';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
 import { navigate } from '../../../browser/address';
@@ -18,7 +19,7 @@ import { prepareClientsFor } from '../../../state/request-quorum';
 import { COMPARE_ROUTE } from '../../../state/routes';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField } from './cluster-form';
+import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField, withDefaultTokens } from './cluster-form';
 import { isInRange, type NumberSetting } from './setting';
 import { SettingField } from './setting-field';
 import { SettingsForm } from './settings-form';
@@ -60,6 +61,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     return isStandIn(mainLab) ? 'both this Simulation and any cluster saved in this browser,' : 'the current cluster';
   });
   const [form, setForm] = useState(() => clusterFormOf(lab.config));
+  const [hasOwnTokens, setHasOwnTokens] = useState(lab.config.tokensPerNode !== pageTokensPerNode(lab.config.nodes));
   const [seed, setSeed] = useState(String(lab.seed));
   const [chosenExecutor, setExecutor] = useState<ExecutorName>(lab.executor);
   const [problem, setProblem] = useState<string>();
@@ -75,10 +77,17 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const check = checkSettings(config, executor);
 
   const changeForm = (changed: ClusterForm) => {
+    const keepsTokens = hasOwnTokens || changed.values.tokensPerNode !== form.values.tokensPerNode;
     setProblem(undefined);
-    setForm(changed);
+    setHasOwnTokens(keepsTokens);
+    setForm(keepsTokens ? changed : withDefaultTokens(changed));
   };
-  const applyPreset = (preset: ConfigInput) => changeForm(clusterFormOf(defaultSettings(preset)));
+
+  const applyPreset = (preset: ConfigInput) => {
+    setProblem(undefined);
+    setHasOwnTokens(false);
+    setForm(withDefaultTokens(clusterFormOf(defaultSettings(preset))));
+  };
 
   const resetToDefaults = () => {
     applyPreset({});

@@ -1,6 +1,7 @@
-// The enlarged hash ring's legend: each node's colour, its number of tokens and its shares of the ring and the replicas.
-import { useMemo } from 'react';
+// The enlarged hash ring's legend: each node's number of tokens and its shares of the ring and the replicas.
+import { useMemo, useState } from 'react';
 import { groupBy } from '../../../../base/collections';
+import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
 import { ownedShares, replicaShares, ringOf } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
@@ -9,7 +10,9 @@ import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf } from '../../../context/nodes';
 import { nodeColour } from '../../../format/node-colours';
 import { openDialog } from '../../../state/ui-store';
+import { usePointAt } from '../../common/pointed-node';
 import { TOKEN_NOUNS } from '../geometry/token-text';
+import { useLargeRing } from '../scene/large-ring';
 
 const ABOUT: Readonly<Record<Settings['placement'], string>> = {
   'virtual-nodes':
@@ -21,9 +24,15 @@ const ABOUT: Readonly<Record<Settings['placement'], string>> = {
 
 const RACKS = 'Replicas skip a rack that already has one, so neighbours in one rack get uneven shares.';
 
+/** A small picture needs the room for its ring. */
+const UNLESS_SMALL = '[@container(max-height:24rem)]:sr-only [@container(max-width:30rem)]:sr-only';
+
 export function RingShares() {
   const lab = useLab();
   const changes = useViewSelector(({ view }) => view.ring.changes);
+  const { isWalk } = useLargeRing(true, false);
+  const [pointed, setPointed] = useState<NodeId>();
+  usePointAt(pointed);
   const { placement } = lab.config;
   const hasRacks = lab.config.n > 1 && lab.config.nodes.some(({ rack }) => rack !== undefined);
   // Racks and datacenters make the walk skip nodes, so an arc no longer tells how much its node stores.
@@ -49,19 +58,27 @@ export function RingShares() {
     >
       <ul className="flex shrink-0 flex-wrap justify-center gap-x-4">
         {owners.map(({ node, share, stored, count }) => (
-          <li key={node} className="flex items-center gap-1">
-            <span
-              className="size-3 rounded-sm forced-color-adjust-none"
-              style={{ background: nodeColour(colourIndexOf(lab, node)) }}
-            />
+          <li
+            key={node}
+            className="flex cursor-default items-center gap-1"
+            onPointerEnter={() => setPointed(node)}
+            onPointerLeave={() => setPointed(undefined)}
+          >
+            {!isWalk && (
+              <span
+                className="size-3 rounded-sm forced-color-adjust-none"
+                style={{ background: nodeColour(colourIndexOf(lab, node)) }}
+              />
+            )}
             <b translate="no">{`${node}:`}</b>{' '}
-            {`${countOf(count, TOKEN_NOUNS[placement])}, ${Math.round(100 * share)}%`}
+            <span className={UNLESS_SMALL}>{`${countOf(count, TOKEN_NOUNS[placement])}, `}</span>
+            {`${Math.round(100 * share)}%`}
             {skipsNodes && ` (${Math.round(100 * stored)}% of replicas)`}
           </li>
         ))}
       </ul>
       <p className="shrink-0 text-ink-2">
-        <span className="[@container(max-height:24rem)]:hidden">
+        <span className={UNLESS_SMALL}>
           {ABOUT[placement]} {hasRacks && RACKS}{' '}
         </span>
         <span data-controls="">

@@ -2,8 +2,7 @@
 import type { ReactNode } from 'react';
 import { Arrow } from '../../picture/picture';
 import { pathThrough } from '../../picture/picture-layout';
-import type { RingOfBeads } from '../../walk/bead-ring';
-import { type WalkLayout, withLabels } from '../../walk/walk-layout';
+import type { WalkLayout } from '../../walk/walk-layout';
 import { arcPath } from '../geometry/band-path';
 import { type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { LabelMarks } from '../labels/label-marks';
@@ -88,44 +87,4 @@ function lensPath({ radius, halfWidth, spacing, beads }: WalkLayout, { start, en
       return pointAtAngle(ORIGIN, radius + side * half, angle);
     });
   return `${pathThrough([...edge(1), ...edge(-1).toReversed()])}Z`;
-}
-
-const BEAM_POINTS = 24;
-
-interface MagnifiedWalkProps {
-  readonly layout: RingOfBeads;
-  /** The inner radius of the enlarged ring's band. */
-  readonly bandRadius: number;
-}
-
-/** The walk inside the enlarged ring, with a beam to the piece of the band that it magnifies. */
-export function MagnifiedWalk({ layout, bandRadius }: MagnifiedWalkProps) {
-  const { centre, radius, beads, keyAngle = 0 } = layout;
-  const last = beads.findLast(({ step }) => step !== undefined);
-  if (last?.step === undefined) return null;
-
-  const corners = [
-    { radius, angle: keyAngle },
-    { radius: bandRadius, angle: keyAngle },
-    { radius: bandRadius, angle: last.step.angle },
-    { radius, angle: last.angle },
-  ];
-  const points = corners.flatMap((from, i) => {
-    const to = corners[i + 1] ?? { radius, angle: keyAngle };
-    return Array.from({ length: BEAM_POINTS }, (_, j) => {
-      const share = j / BEAM_POINTS;
-      return pointAtAngle(
-        centre,
-        from.radius + share * (to.radius - from.radius),
-        from.angle + share * (to.angle - from.angle),
-      );
-    });
-  });
-
-  return (
-    <g data-magnified-walk="">
-      <path d={`${pathThrough(points)}Z`} fill="var(--accent)" opacity="0.1" />
-      <WalkMarks layout={withLabels(layout)} />
-    </g>
-  );
 }

@@ -11,6 +11,8 @@ import { versionColours, versionVariables } from '../../../format/version-colour
 import { powerVerb } from '../../../selectors/node-conditions';
 import { useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
+import { useProbe } from '../../common/pointed-node';
+import { ordinal } from '../geometry/token-text';
 import type { RingScene } from '../scene/use-ring-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
@@ -27,10 +29,15 @@ interface NodeCardProps {
   readonly onMenu?: ((node: NodeId, byKey: boolean) => void) | undefined;
 }
 
+const PROBED =
+  'data-[probed=false]:opacity-35 data-[probed=true]:bg-accent-soft data-[probed=true]:ring-[0.2em] data-[probed=true]:ring-accent';
+
 export const NodeCard = memo(
   function NodeCard({ content, controls, onMenu }: NodeCardProps) {
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
+    // The node's position among the replicas of the place that the user explores on the hash ring, or -1.
+    const probed = useProbe(({ probe }) => probe?.replicas.indexOf(node));
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
     // A card's values have a label of their own.
     const hasChips = content.kind === 'card' && content.rows.length > 0;
@@ -44,8 +51,9 @@ export const NodeCard = memo(
         tabIndex={-1}
         data-state={state}
         data-emphasis={emphasis}
+        data-probed={probed === undefined ? undefined : probed >= 0}
         aria-current={isSelected || undefined}
-        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'ring-0! outline-3 -outline-offset-2 outline-ink' : ''}`}
+        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${PROBED} ${isSelected ? 'ring-0! outline-3 -outline-offset-2 outline-ink' : ''}`}
         style={{
           ...boxStyle(box, fontPx || 10),
           ...(state === 'live' && content.colour && { borderColor: content.colour, '--tw-ring-color': content.colour }),
@@ -60,6 +68,14 @@ export const NodeCard = memo(
           />
         )}
         {content.kind === 'card' ? <Card {...{ content, controls, onMenu }} /> : <Tile content={content} />}
+        {probed !== undefined && probed >= 0 && kind === 'card' && (
+          <span
+            aria-hidden
+            className={`absolute -top-[0.9em] left-1/2 -translate-x-1/2 rounded-full bg-accent px-[0.5em] font-bold text-accent-ink ${SMALL_TEXT}`}
+          >
+            {ordinal(probed + 1)}
+          </span>
+        )}
         {content.suspicion === 'suspected' && kind === 'card' && <ConfirmationDots {...content} />}
       </li>
     );
@@ -186,7 +202,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
       </div>
       {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
       {emptySlot && (
-        <div className={`${LINE} h-[1.6em]`}>
+        <div className={`${LINE} h-[1.6em] group-data-probed:invisible`}>
           <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{emptySlot}</span>
         </div>
       )}

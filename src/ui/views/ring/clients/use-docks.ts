@@ -200,7 +200,7 @@ function surroundingsOf(
     boxAround(pointAtAngle(centre, (inner + outer) / 2, (i * TURN) / BAND_SAMPLES), thickness, thickness),
   );
   const disc = boxAround(centre, 2 * outer, 2 * outer);
-  const ring = !hasRing(mode) ? [] : mode === 'placement' ? [disc] : band;
+  const ring = !hasRing(mode) ? [] : mode === 'placement' || mode === 'walk' ? [disc] : band;
 
   const middle = (axis: 'x' | 'y') => {
     const values = slots.map((slot) => centreOf(slot)[axis]);

@@ -58,14 +58,8 @@ export function linkAt(links: readonly ShownLink[], point: Point, oneWay: boolea
 
 function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
-  const { marks, magnified } = selectedKey;
-  const stops = [
-    ...marks.badges.map(({ box, stop: { node, rank } }) => ({ box, node, rank })),
-    ...(magnified?.beads ?? []).flatMap(({ label: { box }, node, step }) =>
-      step?.rank ? { box, node, rank: step.rank } : [],
-    ),
-  ];
-  const stop = nearestItem(stops, ({ box }) => distanceToBox(box, point), 4);
+  const { marks } = selectedKey;
+  const stop = nearestItem(marks.badges, ({ box }) => distanceToBox(box, point), 4)?.stop;
   if (stop !== undefined) return { kind: 'badge', node: stop.node, rank: stop.rank };
   return distance(marks.dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }

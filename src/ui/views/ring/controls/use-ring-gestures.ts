@@ -40,6 +40,10 @@ const STEP = 4;
 const isOnControl = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolean =>
   !(target instanceof Element) || !currentTarget.contains(target) || target.closest('button') !== null;
 
+/** A drag that starts on a node or on the hash ring cuts nothing. */
+const canStartStroke = (target: Target | undefined): boolean =>
+  target === undefined || target.kind === 'link' || target.kind === 'message';
+
 /** A link can be cut, healed or moved under a pointer that is still, which changes what a click would do. */
 function withCurrentLink(hovered: Hovered, links: readonly ShownLink[]): Hovered {
   if (hovered?.target.kind !== 'link') return hovered;
@@ -105,7 +109,7 @@ export function useRingGestures({ links, points, canCut, targetAt, click, openMe
   const extendStroke = (start: Press, at: Point, event: PointerEvent<HTMLElement>) => {
     const last = stroke?.path.at(-1) ?? start.from;
     const moved = Math.hypot(at.x - last.x, at.y - last.y);
-    if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canCut)) return;
+    if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || !canStartStroke(start.target) || !canCut)) return;
     if (moved < STEP) return;
     if (stroke === undefined) event.currentTarget.setPointerCapture(event.pointerId);
     updateHover(undefined);

@@ -21,7 +21,7 @@ const QUIET = { fill: 'var(--ink-2)', weight: 400 };
 export function keyLabels(context: KeyLabelContext): Label[] {
   const { frame, scene, setting } = context;
   const key = scene.selectedKey;
-  if (key?.marks === undefined || !key.isNamed || key.magnified !== undefined) return [];
+  if (key?.marks === undefined || !key.isNamed) return [];
 
   const names = keyNames(key.name, context.keys);
   const { tokenRange, slotOf } = frame.ring;

@@ -3,7 +3,6 @@ import { mean, range } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
-import { withLabels } from '../../walk/walk-layout';
 import type { Network } from '../cards/use-network';
 import type { Dock } from '../clients/use-docks';
 import type { KeyMarks } from '../geometry/key-marks';
@@ -81,8 +80,6 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
 function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
   const { stage, layout } = frame;
-  const walk = scene.selectedKey?.magnified && withLabels(scene.selectedKey.magnified);
-  const { beads = [], labels = [] } = walk ?? {};
   const arrow = frame.mode === 'placement' ? scene.selectedKey?.marks?.arrow : undefined;
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
@@ -95,7 +92,6 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
     ...(arrow ? pointsOnArrow(layout, arrow).map((at) => boxAround(at, ARROW_STEP_PX / 2, ARROW_STEP_PX / 2)) : []),
-    ...[...beads.map(({ label }) => label), ...labels].map(({ box }) => box),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),
     ...handles.map(({ token }) =>
@@ -160,11 +156,7 @@ function tokenLabels({ frame, scene }: LabelContext): Label[] {
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
     const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
     const fill = nodeTextColour(indexOf(node));
-    // A magnified walk has its own notes.
-    const note =
-      !scene.selectedKey?.magnified && skipped.includes(token)
-        ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }]
-        : [];
+    const note = skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
     const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) => [
       ...lines.map((text) => ({ text, fill })),
       ...note,

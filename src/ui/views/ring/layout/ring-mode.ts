@@ -13,6 +13,8 @@ export type RingMode =
   | 'network'
   /** One panel for each region. A partition cuts the links between the panels. */
   | 'regions'
+  /** The ring of the Overview's figure, enlarged, beside the nodes. */
+  | 'walk'
   /** A ring in the nodes' colours beside the nodes. */
   | 'placement'
   /** A ring in the nodes' colours around the nodes, each of which is at its only token. */
@@ -21,6 +23,7 @@ export type RingMode =
   | 'heat';
 
 export const hasRing = (mode: RingMode): boolean => mode !== 'network' && mode !== 'regions';
+export const hasBand = (mode: RingMode): boolean => hasRing(mode) && mode !== 'walk';
 export const hasNodeColours = (mode: RingMode): boolean => mode === 'placement' || mode === 'tokens';
 
 export const hasShrinkButton = (frame: { mode: RingMode; canShrink: boolean; isCompact: boolean }): boolean =>
@@ -45,16 +48,18 @@ export interface ClusterShape {
   readonly datacenters: readonly NodeGroup[];
   /** The angle of each node's token, if each has only one. */
   readonly angles: ReadonlyMap<NodeId, number> | undefined;
+  /** Whether a large ring is that of the figure, and not a band in the nodes' colours. */
+  readonly isWalk?: boolean;
 }
 
 const MAX_NODES_INSIDE_RING = 8;
 
 /** Returns the first mode that suits the wanted `request.ring` and fits. */
 export function layOutMode(request: StageRequest, cluster: ClusterShape): ModeLayout {
-  const { datacenters, angles } = cluster;
+  const { datacenters, angles, isWalk } = cluster;
   const { ring, isCompact } = request;
 
-  if (ring === 'large' && angles !== undefined && angles.size <= MAX_NODES_INSIDE_RING) {
+  if (ring === 'large' && !isWalk && angles !== undefined && angles.size <= MAX_NODES_INSIDE_RING) {
     const stage = layoutStage({ ...request, ring: 'around' });
     const fixed = layoutInsideRing(stage.ring, angles, stage, isCompact);
     if (fixed !== undefined) return { mode: 'tokens', stage, fixed };
@@ -69,5 +74,6 @@ export function layOutMode(request: StageRequest, cluster: ClusterShape): ModeLa
 
   const stage = layoutStage(isCompact ? { ...request, ring: 'none' } : request);
   if (ring === 'large' && isLargeCluster(cluster.nodes.length)) return { mode: 'heat', stage, fixed: undefined };
-  return { mode: stage.ring.outer === 0 ? 'network' : 'placement', stage, fixed: undefined };
+  if (stage.ring.outer === 0) return { mode: 'network', stage, fixed: undefined };
+  return { mode: isWalk ? 'walk' : 'placement', stage, fixed: undefined };
 }

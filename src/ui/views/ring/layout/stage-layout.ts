@@ -8,6 +8,8 @@ import { type CardStyle, cardHeight, LAPTOP_FONT_PX } from './card-sizes';
 export interface StageLayout extends CardStyle {
   /** Its radii are 0 if it is not drawn. */
   readonly ring: RingLayout;
+  /** The room of a ring that stands beside or above the network. */
+  readonly ringArea?: Box;
   readonly network: Box;
   /** How far the panels of a partition extend above `network`, behind the toolbar. */
   readonly headroom?: number;
@@ -103,11 +105,11 @@ export function layoutStage(request: StageRequest): StageLayout {
 }
 
 /** Where the button that shrinks the ring stands: in a corner beside the ring, which no card or client uses. */
-export function shrinkButtonBox({ ring: { width, height, centre }, network }: StageLayout): Box {
+export function shrinkButtonBox({ ring: { width, height, centre }, network, ringArea }: StageLayout): Box {
   const size = { width: SHRINK_BUTTON_PX, height: SHRINK_BUTTON_PX };
   if (centre.y < network.y) return { x: width - size.width, y: network.y - size.height, ...size };
 
-  const isCramped = width < CRAMPED.width && height < CRAMPED.height;
+  const isCramped = ringArea === undefined && width < CRAMPED.width && height < CRAMPED.height;
   return { x: 0, y: isCramped ? 0 : height - size.height, ...size };
 }
 
@@ -134,7 +136,7 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
   const square = { ...area, width: Math.min(area.height + 2 * labelsPx, share * area.width) };
   const taken = square.width + fontPx;
   const network = { ...area, x: area.x + taken, width: area.width - taken };
-  return { network, ring: layoutRing(request, square, labelsPx) };
+  return { network, ringArea: square, ring: layoutRing(request, square, labelsPx) };
 }
 
 /** The ring is above the network, or has the nodes inside it. */
@@ -145,6 +147,7 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
   const row = { ...area, height: largeRingHeight(area) };
   return {
     isBelowRing: true,
+    ringArea: row,
     network: { ...area, y: area.y + row.height, height: area.height - row.height },
     ring: layoutRing(request, row, labelsPx),
   };

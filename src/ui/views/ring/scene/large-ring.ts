@@ -65,7 +65,10 @@ export function useLargeRing(isEnlarged: boolean | undefined, isCompact: boolean
   // A partition needs the network's gap.
   const isAutomatic = useViewSelector(({ view }) => isSubject && !isLarge && sidesOf(nodes, view).length === 0);
 
-  return { hasStage: !hidesBand && (isEnlarged ?? isAutomatic), isSubject, hidesBand };
+  // Only the band shows moving ranges, and the numbers of chosen tokens.
+  const isWalk = isEnlarged === true && !isSubject && config.tokenRange === undefined;
+
+  return { hasStage: !hidesBand && (isEnlarged ?? isAutomatic), isSubject, hidesBand, isWalk };
 }
 
 export function useHasLargeRing(): boolean {

@@ -3,16 +3,15 @@ import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { shortKey } from '../../../../trace/text/short-value';
 import { nodeColour } from '../../../format/node-colours';
-import { layOutBeads, type RingOfBeads } from '../../walk/bead-ring';
-import { type Walk, walkOf } from '../../walk/walk';
+import { placeOfToken, walkOf } from '../../walk/walk';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
 import { colouredLook, NODE_LOOKS } from '../geometry/label';
-import { boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
-import { pointAtAngle, SMALL_RING_PX } from '../geometry/ring-geometry';
+import { diagramBounds, labelPlacer } from '../geometry/label-placement';
+import { SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
 import { ordinal, tokenLabel } from '../geometry/token-text';
-import { hasNodeColours, hasRing, hasShrinkButton } from '../layout/ring-mode';
+import { hasBand, hasNodeColours, hasShrinkButton } from '../layout/ring-mode';
 import { shrinkButtonBox } from '../layout/stage-layout';
 import type { RingFrame } from './use-ring-frame';
 
@@ -26,8 +25,6 @@ export interface KeyPlacement {
   readonly token: string;
   /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
   readonly marks: KeyMarks<MarkedStop & WalkStop> | undefined;
-  /** Set if the walk is magnified. `marks` then has no badges. */
-  readonly magnified?: RingOfBeads | undefined;
   /** The tokens that the walk passes without stopping. */
   readonly skipped?: readonly bigint[];
   readonly replicas: { readonly home: readonly NodeId[]; readonly fallbacks: readonly NodeId[] };
@@ -39,8 +36,6 @@ interface KeyState {
   readonly isLive: (node: NodeId) => boolean;
   readonly hidesReplicas: boolean;
   readonly isPerDatacenter?: boolean;
-  /** The forms of the name that may be shown, longest first. */
-  readonly names?: readonly string[];
   /** Whether the replicas' badges may have their nodes' colours. Default: true. */
   readonly showsOwners?: boolean;
 }
@@ -49,8 +44,6 @@ const MAX_FALLBACK_BADGES = 3;
 const MAX_OWNER_CHARACTERS = 8;
 /** A smaller ring has no room for badges inside it. */
 const MIN_RADIUS_FOR_BADGES_PX = 120;
-const MIN_RADIUS_FOR_WALK_PX = 100;
-const DOT_INSET_PX = 10;
 
 const NAME_LENGTHS = [24, 16, 10];
 
@@ -78,11 +71,15 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
     token: tokenText(ring, token),
     replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks },
   };
-  if (!hasRing(mode) || frame.isCompact) return { ...placement, marks: undefined };
+  if (!hasBand(mode) || frame.isCompact) return { ...placement, marks: undefined };
 
   const { home } = placement.replicas;
   const standIns = order.slice(copies, count).filter((node) => fallbacks.includes(node));
-  const walk = walkOf(ring, token, { replicas: home, fallbacks: standIns, isPerDatacenter: key.isPerDatacenter });
+  const walk = walkOf(ring, placeOfToken(ring, token), {
+    replicas: home,
+    fallbacks: standIns,
+    isPerDatacenter: key.isPerDatacenter,
+  });
   const fontPx = ringFontPx(frame);
   // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
   const arrowGap = -Math.min(24, layout.inner / 4);
@@ -98,31 +95,7 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   const marks = layoutKeyMarks(layout, walk.start, marked, { fontPx, ...gaps }, place);
 
   const skipped = walk.steps.flatMap((step) => (step.kind === 'skipped' ? step.token : []));
-  const magnified = magnifyInsideBand(frame, key, walk);
-  if (magnified === undefined) return { ...placement, skipped, marks };
-
-  // On a coloured band, the key's dot would hide the narrow ranges that follow it.
-  const dot = pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, walk.start);
-  return { ...placement, skipped, magnified, marks: { ...marks, dot, arrow: undefined, badges: [] } };
-}
-
-/** Lays out the walk as in the Overview's figure, inside a ring that the user has enlarged. */
-function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, walk: Walk): RingOfBeads | undefined {
-  const { mode, layout, isStudied, ring, indexOf } = frame;
-  if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
-  if (layout.inner < MIN_RADIUS_FOR_WALK_PX) return undefined;
-
-  const model = {
-    ring,
-    walk,
-    keyNames: [...names.map((name) => `hash(${name})`), 'key'],
-    down: ring.nodes.filter((node) => !isLive(node)),
-    replicaLook: (node: NodeId) => colouredLook(nodeColour(indexOf(node))),
-  };
-  const diameter = 2 * (layout.inner - DOT_INSET_PX);
-  const bounds = boxAround(layout.centre, diameter, diameter);
-  const magnified = layOutBeads(model, { bounds, fontPx: ringFontPx(frame), isInsideBand: true });
-  return magnified.beads.length > 0 ? magnified : undefined;
+  return { ...placement, skipped, marks };
 }
 
 function markOf(

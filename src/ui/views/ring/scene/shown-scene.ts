@@ -45,7 +45,7 @@ export function shownPartsOf(hidden: readonly DiagramPart[]): ShownParts {
 
 export function withoutHiddenMarks(key: ShownKey, hidden: readonly DiagramPart[]): ShownKey {
   const shown = hidden.includes('hash') ? { ...key, token: '' } : key;
-  const withoutWalk = { ...shown, skipped: [], magnified: undefined };
+  const withoutWalk = { ...shown, skipped: [] };
 
   if (hidden.includes('key')) return { ...withoutWalk, isNamed: false, marks: undefined };
   if (!hidden.includes('preference-list')) return shown;

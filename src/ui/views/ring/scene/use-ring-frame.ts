@@ -37,8 +37,6 @@ export interface RingFrame extends ModeLayout {
   readonly departed: NodeId | undefined;
   /** Whether the user can make a large hash ring small again. A lesson on placement decides that. */
   readonly canShrink: boolean;
-  /** Whether the user has enlarged the ring outside a lesson. It then names their keys, and magnifies the walk. */
-  readonly isStudied?: boolean;
   /** Whether a lesson hides the hash ring, because it is not about placement. */
   readonly hidesBand?: boolean;
   /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
@@ -140,9 +138,8 @@ export function useRingFrame(
 
   const isAtTokens = hasOneTokenPerNode(facts.ring);
   const { beat, ringBeat } = useShownBeat();
-  const { hasStage: wantsLargeRing, isSubject, hidesBand } = useLargeRing(isEnlarged, isCompact);
+  const { hasStage: wantsLargeRing, isSubject, hidesBand, isWalk } = useLargeRing(isEnlarged, isCompact);
   const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
-  const isStudied = isEnlarged === true && lesson === undefined;
 
   const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
 
@@ -167,13 +164,13 @@ export function useRingFrame(
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
-    hasTitle: !wantsLargeRing && !isLarge && !step?.highlight.includes('contexts'),
+    hasTitle: (!wantsLargeRing || isWalk) && !isLarge && !step?.highlight.includes('contexts'),
     textScale: useTheme().scale,
   });
 
   return useMemo(() => {
     const angles = isAtTokens ? nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous) : undefined;
-    const { mode, stage, fixed } = layOutMode(request, { nodes, datacenters, angles });
+    const { mode, stage, fixed } = layOutMode(request, { nodes, datacenters, angles, isWalk });
     const drawnSides = mode === 'regions' ? [] : sides;
     const join =
       joining !== undefined && mode === 'placement' && hosts.includes(joining)
@@ -182,7 +179,7 @@ export function useRingFrame(
 
     return {
       ...facts,
-      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, isStudied, join, hidesBand },
+      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, join, hidesBand },
       isCompact: request.isCompact,
       sides: drawnSides,
       groups: drawnSides.length > 0 ? drawnSides : datacenters,
@@ -201,7 +198,7 @@ export function useRingFrame(
     lab,
     isAtTokens,
     canShrink,
-    isStudied,
+    isWalk,
     joining,
     hidesBand,
   ]);

@@ -21,7 +21,7 @@ import { useShownBeat } from './large-ring';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
 import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
-import { keyNames, keyPlacement } from './selected-key';
+import { keyPlacement } from './selected-key';
 import { type ShownKey, type ShownParts, shownPartsOf, withoutHiddenMarks } from './shown-scene';
 import { hasControls, type RingFrame } from './use-ring-frame';
 import { useRingModel } from './use-ring-model';
@@ -107,7 +107,6 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas,
       showsOwners: shows.owners,
-      names: isNamed ? keyNames(name, () => view.versions.keys()) : [],
     });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
