@@ -37,7 +37,8 @@ test('a reload draws the data at once, and only a put that needs its context wai
   await expect(page.getByRole('progressbar', { name: 'Restoring the history' })).toBeVisible();
   await expect(ringNode(page, 'n1')).toContainText('pen');
   await expect(ringNode(page, 'n3')).not.toContainText('no value');
-  await expect(page.getByText('Guarantee check inconclusive')).toBeVisible();
+  await expect(page.locator('[data-indicator=undecided]')).toBeAttached();
+  await expect(page.locator('[data-indicator=undecided]')).toBeHidden();
 
   await inPage(page, (lab) => lab.speed(5).then(() => lab.runFor(12_000)));
 

@@ -22,7 +22,10 @@ export function GuaranteeIndicator() {
   // With nothing to report, the indicator stays only while it is open or has the focus. The palette opens it.
   // The Overview's rows say whether replicas differ.
   const isQuiet =
-    state === 'not-yet' || (state === 'not-checked' && without === undefined) || (state === 'holds' && !hasTraffic);
+    state === 'not-yet' ||
+    state === 'undecided' ||
+    (state === 'not-checked' && without === undefined) ||
+    (state === 'holds' && !hasTraffic);
   useAnnouncement(state === 'broken' || state === 'lost' ? text : undefined, hasTraffic ? 'routine' : 'verdict');
 
   return (
