@@ -40,7 +40,7 @@ export function NarratedStage({ children, below, controls }: NarratedStageProps)
 
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
-      <div className={`contents ${hasTitle ? '*:opacity-0' : ''}`} inert={hasTitle}>
+      <div className="contents" inert={hasTitle}>
         <div className={`flex min-h-0 flex-1 ${isShared ? WITHOUT_DISABLED_CONTROLS : ''}`}>{children}</div>
         <ErrorBoundary name="The details panel" look="bar">
           {hasCards && !hasTitle && <FloatingCards />}

@@ -12,12 +12,14 @@ interface TitleFrameProps {
 
 export function TitleFrame({ name, note, children }: TitleFrameProps) {
   return (
-    <div className="absolute inset-0 z-10 flex flex-col items-center justify-center gap-4 bg-stage p-6">
-      {name !== undefined && (
-        <h2 className="line-clamp-3 text-center text-3xl font-semibold text-balance wrap-anywhere">{name}</h2>
-      )}
-      <p className="h-6 text-base text-ink-2">{note}</p>
-      {children}
+    <div className="absolute inset-0 z-10 flex items-center justify-center bg-stage/55 p-3">
+      <div className="flex max-w-full min-w-[min(100%,20rem)] flex-col items-center gap-4 rounded-2xl bg-stage p-6 shadow-lg ring-1 ring-line low:gap-2 low:p-3">
+        {name !== undefined && (
+          <h2 className="line-clamp-3 text-center text-3xl font-semibold text-balance wrap-anywhere">{name}</h2>
+        )}
+        <p className="h-6 text-base text-ink-2">{note}</p>
+        {children}
+      </div>
     </div>
   );
 }
@@ -30,7 +32,7 @@ export function LinkedRunPage() {
   return (
     <main className="relative h-full bg-stage">
       <TitleFrame name={name} note={<span role="status">Loading the shared run…</span>}>
-        <div className="flex min-h-12 w-full max-w-md">
+        <div className="flex min-h-12 w-md max-w-full">
           <ReplayProgress />
         </div>
       </TitleFrame>

@@ -1,7 +1,7 @@
 // What the player says about a shared run as a whole: its length before it plays, and its summary at the end.
 import { useState } from 'react';
 import { countOf } from '../../../../base/text/count-of';
-import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
+import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
@@ -12,7 +12,7 @@ import { usePercent, useReplayProgress } from '../../../state/restoring';
 import { shownRun, useRuns } from '../../../state/runs';
 import { storyTempo } from '../story/story-pace';
 
-/** The playing time depends on all the captions. Until they are known, and at a fixed speed, only the actions are counted. */
+/** At the automatic speed, the playing time depends on all the captions. At the highest speed, it cannot be known. */
 export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
@@ -20,11 +20,14 @@ export function RecordingLength() {
   const isNarrated = useNarration((story) => story.isNarrated);
   const isIncomplete = useReplayProgress(useLab()) !== undefined || beats.some(({ isLoading }) => isLoading);
   const source = useRuns((runs) => shownRun(runs)?.source);
-  const actions = source && countOf(source.commands.length, 'action');
-  if (isIncomplete || !isNarrated || !isAutoSpeed(speed)) return actions;
+  if (speed === 'max') return source && countOf(source.commands.length, 'action');
+  if (isIncomplete || !isNarrated) return 'Measuring the playing time…';
 
-  const slowdown = messageSecondsOf(speed) / MESSAGE_SECONDS;
-  const seconds = Math.max(1, Math.round(slowdown * storyTempo(beats, trace.beginsAt, now).seconds));
+  const exact =
+    typeof speed === 'number'
+      ? (now - trace.beginsAt) / 1e6 / speed
+      : (messageSecondsOf(speed) / MESSAGE_SECONDS) * storyTempo(beats, trace.beginsAt, now).seconds;
+  const seconds = Math.max(1, Math.round(exact));
   return <time dateTime={`PT${seconds}S`}>Plays for {minutesText(seconds)}</time>;
 }
 
