@@ -118,6 +118,7 @@ function SharedRunDialog({
   const viewChoice = chosenView ?? (start === 'moment' ? defaultChoiceAt(run, views) : AS_SHOWN);
   const [wantsSlides, setWantsSlides] = useState(false);
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
+  const isOwnRun = useScreen(({ shows }) => shows.mechanisms) && !isLesson; // not in the course or an embed
   const [format, setFormat] = useState<'link' | 'embed'>('link');
   const [typed, setTyped] = useState('');
   const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
@@ -184,6 +185,15 @@ function SharedRunDialog({
               <PictureButtons />
             </div>
           </>
+        )}
+        {isOwnRun && (
+          <p className="text-ink-2">
+            To put your own words on each step,{' '}
+            <Button look="link" onClick={() => openDialog('make-lesson')}>
+              make a lesson of this run
+            </Button>
+            .
+          </p>
         )}
       </div>
     </DialogFrame>
