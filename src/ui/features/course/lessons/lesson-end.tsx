@@ -58,7 +58,9 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
             Continue
           </Button>
         )}
-        {hasLinks && <Button onClick={() => navigate(COURSE_ROUTE)}>Back to the course</Button>}
+        {hasLinks && lesson.hash !== DEMO_ROUTE && (
+          <Button onClick={() => navigate(COURSE_ROUTE)}>Back to the course</Button>
+        )}
         {next !== undefined && hasLinks && !isFurther && (
           <Button look="primary" title={next.title} onClick={() => navigate(lessonRoute(next.name))}>
             {lesson.hash === DEMO_ROUTE ? 'Start the course' : 'Next chapter'}

@@ -1,7 +1,7 @@
 // The end of a step: the button that submits or goes on, and after it the help.
 
 import { Presentation } from 'lucide-react';
-import { type ComponentProps, type Ref, useCallback, useEffect, useRef } from 'react';
+import { type ComponentProps, type Ref, useCallback, useEffect, useRef, useState } from 'react';
 import type { NarratedQuestion, NarratedStep } from '../../../../course/lessons/narrate-lesson';
 import { IS_EMBED, mayFocusOnArrival } from '../../../browser/embedding';
 import { lazyComponent } from '../../../browser/lazy-component';
@@ -119,6 +119,7 @@ function MainButton({ lesson, narration: { ask, task }, ref }: StepProps & { rea
   const { phase, isLoading } = lesson;
   const submitLabel = phase === 'asking' && ask !== undefined ? goLabelOf(ask) : undefined;
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';
+  const isSettling = useSettling(task !== undefined && phase === 'playing');
   return (
     <Button
       ref={ref}
@@ -126,7 +127,9 @@ function MainButton({ lesson, narration: { ask, task }, ref }: StepProps & { rea
       className="h-auto! min-h-8 max-w-full whitespace-normal!"
       disabled={awaitsAnswer || (phase !== 'playing' && hasOpenTask(lesson))}
       aria-busy={isLoading}
-      onClick={() => {
+      aria-disabled={isSettling || undefined}
+      onClick={({ detail }) => {
+        if (isSettling && detail > 0) return;
         if (submitLabel !== undefined) confirmAction(submitLabel);
         continueLesson();
       }}
@@ -135,6 +138,23 @@ function MainButton({ lesson, narration: { ask, task }, ref }: StepProps & { rea
       {phase === 'playing' ? skipLabel : (submitLabel ?? 'Next')}
     </Button>
   );
+}
+
+/** About the time that a hand needs to stop a click. */
+const SETTLE_MS = 700;
+
+/** Whether the result has only just appeared. A click that was meant for "Show the result" must not leave it. */
+function useSettling(isPlaying: boolean): boolean {
+  const [wasPlaying, setWasPlaying] = useState(isPlaying);
+  if (isPlaying && !wasPlaying) setWasPlaying(true);
+
+  useEffect(() => {
+    if (isPlaying) return undefined;
+
+    const timer = setTimeout(() => setWasPlaying(false), SETTLE_MS);
+    return () => clearTimeout(timer);
+  }, [isPlaying]);
+  return wasPlaying && !isPlaying;
 }
 
 function PlaybackLinks({ lesson, narration: { task, problem } }: StepProps) {
