@@ -1,8 +1,10 @@
 // The region beside or below the network: the open figures and the four rows.
 import { MECHANISMS, type Mechanism } from '../../../base/view-names';
 import { useSize } from '../../browser/use-size';
+import { useViewSelector } from '../../context/lab-context';
 import { useUiStore } from '../../state/ui-store';
 import { useFollowedFigure } from '../common/use-figure';
+import { useSubject } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { MechanismRows } from './mechanism-rows';
 import { OpenFigure } from './open-figure';
@@ -13,7 +15,9 @@ export type MechanismsShape = 'column' | 'strip' | 'bar' | 'rail';
 /** The second figure of a tall column. Gossip explains the walk's fallbacks, and the trees find the versions that differ. */
 const PARTNERS = { ring: 'gossip', gossip: 'ring', versions: 'merkle', merkle: 'versions' } as const;
 /** At the default text size. */
-const TWO_FIGURES_PX = 860;
+const TWO_FIGURES_PX = { usual: 860, longHistory: 1260 };
+/** The Versions figure needs more than half of a column for more versions than this. */
+const MAX_SHORT_HISTORY = 3;
 
 const CLASSES: Readonly<Record<MechanismsShape, { readonly region: string; readonly figures: string }>> = {
   column: { region: 'flex-col', figures: 'flex-1 divide-y' },
@@ -28,12 +32,17 @@ export function Mechanisms({ shape }: { readonly shape: MechanismsShape }) {
   const { scale } = useTheme();
   const kept = useUiStore((ui) => ui.keptFigure);
   const followed = useFollowedFigure() ?? 'ring';
+  const { key = '' } = useSubject();
+  const hasLongHistory = useViewSelector(
+    ({ view }) => (view.versions.get(key)?.versions.size ?? 0) > MAX_SHORT_HISTORY,
+  );
 
   const isSmall = shape === 'bar' || shape === 'rail';
   const first = kept ?? followed;
   const wanted: (Mechanism | undefined)[] = [isSmall ? kept : first];
-  if (shape === 'column' && (size?.height ?? 0) >= TWO_FIGURES_PX * scale)
-    wanted.push(first === followed ? PARTNERS[first] : followed);
+  const second = first === followed ? PARTNERS[first] : followed;
+  const leastPx = TWO_FIGURES_PX[hasLongHistory && [first, second].includes('versions') ? 'longHistory' : 'usual'];
+  if (shape === 'column' && (size?.height ?? 0) >= leastPx * scale) wanted.push(second);
   const open = MECHANISMS.filter((mechanism) => wanted.includes(mechanism));
 
   return (

@@ -135,8 +135,12 @@ function noteText(shown: ShownMerkle, key: FoundKey | undefined): string {
     return 'These hashes led to the key that differed. Both replicas now store the same versions of it.';
   if (headline.kind === 'differ')
     return `They would skip the hashes that match, and follow the others to ${countOf(headline.differing, 'differing key')}.`;
-  if (round !== undefined || headline.kind !== 'agree') return `${merkleHeadlineText(headline)}.`;
+  if (headline.kind !== 'agree') return `${merkleHeadlineText(headline)}.`;
 
-  const match = (moving && repairsText(moving)) || `${merkleHeadlineText(headline)}.`;
+  // The row below counts the keys of all ranges.
+  const agreement = `${merkleHeadlineText(headline)} in this range.`;
+  if (round !== undefined) return agreement;
+
+  const match = (moving && repairsText(moving)) || agreement;
   return [match, survey && comparison && otherPairsText(survey, comparison)].filter(Boolean).join(' ');
 }
