@@ -1,7 +1,7 @@
 // The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
 import { ChevronDown } from 'lucide-react';
-import { useContext, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useContext, useEffect, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
@@ -26,7 +26,7 @@ import { useNarration } from '../../context/use-narration';
 import { bytesText } from '../../format/numbers';
 import type { ShownView } from '../../playback/view-source';
 import { storageNode } from '../../selectors/subject';
-import { MainDiagram, useScreen, useShows } from '../../session/use-screen';
+import { MainDiagram, OnSlide, useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
@@ -60,6 +60,17 @@ export function StorageView() {
   const node = useViewSelector(({ view }) =>
     storageNode({ view, nodes, settings: config }, { node: displayed.node, key: selectedKey }, isLesson),
   );
+
+  // A key that is only on display does not choose the node, so the view opens with it selected.
+  const isOwnChoice = useShows('client-form') && !isLesson;
+  const isOnSlide = useContext(OnSlide);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: later captions must not change the node
+  useEffect(() => {
+    const isElsewhere = node !== undefined && replicas.length > 0 && !replicas.includes(node);
+    if (isOwnChoice && !isOnSlide && isElsewhere && displayed.node === undefined)
+      useUiStore.getState().select({ selectedKey: displayed.key });
+  }, []);
+
   return node && <NodeStorage {...{ node, nodes, replicas }} />;
 }
 
