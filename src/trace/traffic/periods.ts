@@ -114,6 +114,7 @@ function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions 
   const countLinks = (all: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId }>) =>
     isSmall ? [...all.values()].filter(({ from, to }) => isPresent(from) && isPresent(to)).length : all.size;
 
+  const cutEnds = new Set(links.cut.size > 2 ? [] : [...links.cut.values()].flatMap(({ from, to }) => [from, to]));
   const keptSides = changesCuts(event) ? [] : (before?.sides ?? []);
 
   const running = [...loads.all.values()].filter(isLoadRunning);
@@ -124,6 +125,7 @@ function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions 
     faults: faultsAfter(event, view, before?.faults).filter(({ node }) => isPresent(node)),
     cutLinks: countLinks(links.cut),
     changedLinks: countLinks(links.changed),
+    ...(cutEnds.size === 2 && { isOneLinkCut: true }),
     sides: isSmall || before === undefined ? presentSides(view) : keptSides,
     members: ring.members.length,
     joining: ring.joining,

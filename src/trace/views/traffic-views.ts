@@ -84,6 +84,8 @@ export interface Conditions {
   /** The numbers of directed links that are cut, and that have their own latency or loss. */
   readonly cutLinks: number;
   readonly changedLinks: number;
+  /** Set if all cuts are between the same two nodes. */
+  readonly isOneLinkCut?: true;
   /** The sides of a partition. Empty if the cluster is connected. */
   readonly sides: readonly (readonly NodeId[])[];
   /** If every side consists of whole datacenters: those outside the largest side. */

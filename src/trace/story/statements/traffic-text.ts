@@ -106,12 +106,13 @@ export function periodName({ period, before }: PeriodInContext): PeriodName {
   return { label: states.join(', '), shortLabel: states.join(', '), opening, kind };
 }
 
-function faultStates({ faults, cutLinks, changedLinks, sides, downDcs }: Conditions): readonly string[] {
+function faultStates(conditions: Conditions): readonly string[] {
+  const { faults, cutLinks, isOneLinkCut, changedLinks, sides, downDcs } = conditions;
   const states = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
     const nodes = faults.flatMap((fault) => (fault.kind === kind ? fault.node : []));
     return `${downDcs === undefined ? listNodes(nodes) : joinWithAnd(downDcs)} ${FAULT_STATES[kind]}`;
   });
-  if (cutLinks > 0 && sides.length === 0) states.push('links cut');
+  if (cutLinks > 0 && sides.length === 0) states.push(isOneLinkCut && cutLinks <= 2 ? 'a link cut' : 'links cut');
   if (changedLinks > 0) states.push('link latency or loss changed');
   return states;
 }

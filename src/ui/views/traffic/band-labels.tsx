@@ -4,6 +4,8 @@ import type { LabTime } from '../../../base/ids';
 import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
 import { useShows } from '../../session/use-screen';
+import { useTheme } from '../common/use-theme';
+import { estimateWidth } from '../ring/geometry/text-fit';
 import type { Band, PlotScene } from './plot-scene';
 
 interface BandLabelsProps {
@@ -16,8 +18,8 @@ interface BandLabelsProps {
 const MIN_LABEL_PX = 30;
 /** The width of one count. */
 const COUNT_PX = 62;
-/** A narrower label is shortened. */
-const FULL_LABEL_PX = 150;
+const FONT_PX = 12;
+const PADDING_PX = 3;
 /** A large plot enlarges the labels that are at least this wide, if their counts still fit. */
 const MIN_LARGE_LABEL_PX = 110;
 /** A narrower band would cut off the count of siblings. */
@@ -33,6 +35,7 @@ export function BandLabels({
   const hidesStale = uncounted?.includes('stale');
   const hidesLost = uncounted?.includes('lost');
   const hasSiblings = useShows('context');
+  const { scale: textScale } = useTheme();
 
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
     const left = Math.round(x(from));
@@ -51,6 +54,10 @@ export function BandLabels({
     const zoom = hasLargeLabels && width >= MIN_LARGE_LABEL_PX && nonZero.length <= roomAt(LARGE_ZOOM) ? LARGE_ZOOM : 1;
     const counts = countTexts(shown, period.postponed, roomAt(zoom));
     const description = `${spokenLabel(label)}: ${counts.join(', ') || 'no requests'}`;
+    // A text is whole or absent. A count may take two lines where one is free.
+    const fits = (text: string) => estimateWidth(text, FONT_PX * textScale * zoom) <= width - PADDING_PX;
+    const name = [label, shortLabel, ...shortLabel.split(', ', 1)].find(fits);
+    const shownCounts = counts.filter((text) => (counts.length < countRows ? text.split(' ') : [text]).every(fits));
     return (
       <button
         key={period.from}
@@ -68,17 +75,15 @@ export function BandLabels({
         }}
         className="absolute top-0 z-1 flex min-h-0! min-w-0! flex-col overflow-hidden border-l border-line-strong pl-1 text-left text-xs leading-[1.0625rem] -outline-offset-2 hover:bg-raised aria-pressed:bg-accent-soft @max-xl:pl-0.5 @max-xl:text-[0.6875rem] @max-xl:leading-3.5 @max-xl:tracking-tight"
       >
-        <span className={`w-full shrink-0 truncate font-semibold ${LABEL_TONES[kind]}`}>
-          {width < zoom * FULL_LABEL_PX ? shortLabel : label}
-        </span>
+        <span className={`h-[1lh] w-full shrink-0 font-semibold whitespace-nowrap ${LABEL_TONES[kind]}`}>{name}</span>
         <span
           style={{ maxHeight: `${countRows}lh` }}
           className="flex w-full flex-wrap gap-x-2 overflow-hidden text-ink-2 tabular-nums"
         >
-          {counts.map((text) => (
+          {shownCounts.map((text) => (
             <span
               key={text}
-              className={`${counts.length < countRows ? '' : 'truncate'} ${isZero(text) ? '' : 'font-semibold text-ink'}`}
+              className={`${counts.length < countRows ? '' : 'whitespace-nowrap'} ${isZero(text) ? '' : 'font-semibold text-ink'}`}
             >
               {text}
             </span>
