@@ -99,7 +99,7 @@ test('every step of the documented tour works', async ({ page }) => {
 
   await showTab(page, 'Storage');
   const storage = stageView(page, 'Storage');
-  await tourButton(storage, 'Write until n1 flushes').click();
+  await tourButton(storage, 'Write until n3 flushes').click();
   await expect(storage.locator('[data-table]').first()).toBeVisible();
   await showDetails(page);
   await tourButton(storage, 'Read from an SSTable').click();

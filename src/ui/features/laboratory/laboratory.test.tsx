@@ -23,6 +23,7 @@ import { ClockAndDiskDialog } from './faults/clock-and-disk-dialog';
 import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from './image-export/element-to-svg';
 import { RemoveNodeDialog } from './membership/remove-node-dialog';
 import { PlacementDialog } from './placement/placement-dialog';
+import { NewClusterDialog } from './settings/new-cluster-dialog';
 import { RecordingLength } from './sharing/recording-text';
 
 // What the laboratory's controls pass on to the lab and to the views.
@@ -121,6 +122,36 @@ describe('the controls', () => {
 
     const ranges = [...document.querySelectorAll('[data-band=n3] > :first-child')];
     expect(new Set(ranges.map((range) => getComputedStyle(range).fill))).toEqual(new Set([colourIn(bar)]));
+  });
+
+  it('a new cluster has three tokens a node, or 16 if it is large or has regions, until the user sets a number', async () => {
+    await mount(<NewClusterDialog onClose={() => undefined} />);
+    await page.getByText('More settings').click();
+    const nodes = page.getByLabelText('Nodes', { exact: true });
+    const tokens = page.getByLabelText('Tokens per capacity', { exact: true });
+    const expectTokens = (count: string) => expect.element(tokens).toHaveDisplayValue(count);
+    await expectTokens('16'); // the present cluster's
+
+    for (const [preset, count] of Object.entries({ Defaults: '3', 'Two regions': '16', Linearizable: '3' })) {
+      await button(preset).click();
+      await expectTokens(count);
+    }
+    await nodes.fill('9');
+    await expectTokens('16');
+    await nodes.fill('8');
+    await expectTokens('3');
+
+    await tokens.fill('4');
+    await nodes.fill('12');
+    await expectTokens('4');
+  });
+
+  it('Storage opens on a replica of the key on display', async () => {
+    const lab = await mountLaboratory({ lab: await createLab({ tokensPerNode: 3 }) });
+    await lab.client('phone').put('user:42', 'Ada'); // on n3, n5 and n4
+    await expect.element(page.getByText('Where user:42 is stored')).toBeVisible();
+    await page.getByRole('radio', { name: 'Storage' }).click();
+    await expect.element(button('Write until n3 flushes')).toBeVisible();
   });
 
   it('Enter in the key search prefers an exact match to an earlier key that contains it', async () => {
