@@ -174,7 +174,7 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
   await showDetails(page);
   const story = page.getByRole('region', { name: 'Key history' });
   await expect(story).toContainText(/n\d purged the tombstone D2: its grace period had expired/);
-  await expect(page.locator('[data-status=reaped]')).toContainText('✝ deleted · purged');
+  await expect(page.locator('[data-status=reaped]')).toContainText(/purged.*✝ deleted/);
   await inPage(page, async (lab) => {
     await lab.start((globalThis as { away?: string }).away ?? '');
     while (lab.events({ kind: 'KeyResurrected' }).length === 0) await lab.runFor(500);

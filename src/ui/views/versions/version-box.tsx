@@ -1,4 +1,5 @@
-// One version in the graph: its label and writer, its value, its vector clock, and the nodes that hold it.
+// One version in a graph: its label and writer, its value, its vector clock, and the nodes that hold it. The Overview's
+// figure has the compact form.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { joinWithAnd } from '../../../base/text/format-list';
@@ -9,13 +10,17 @@ import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { nodeTile } from '../picture/node-box';
+import { inBox, units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
 import type { Piece } from '../picture/value-change';
+import { valueText, WRAPPED_LINES } from '../picture/value-text';
 import { VersionChip } from '../picture/version-chip';
 import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
+import { CARD, type PlacedVersion } from './figure-layout';
 import type { KeyModel } from './key-model';
+import { type Order, OrderLine, widthOf } from './order-line';
 import type { ShownKey } from './shown-key';
 import { partsOfVersion, type VersionStatus } from './version-status';
 import { describeChangedFields, describeFate, describeVersion, originOf } from './version-text';
@@ -57,9 +62,12 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   superseded: 'replaced',
   'false-sibling': 'false sibling',
   losing: 'losing',
-  overruled: 'lost',
+  overruled: 'discarded',
   lost: 'lost',
+  reaped: 'purged',
 };
+/** Their tags are the first thing that a small box leaves out. */
+const USUAL: readonly VersionStatus[] = ['current', 'sibling', 'superseded', 'unheld'];
 const EXPLAINED: readonly VersionStatus[] = ['losing', 'overruled', 'lost', 'reaped'];
 /** A narrower box names either its writer or its status. */
 const ROOMY_WIDTH = 170;
@@ -70,6 +78,24 @@ const TIMESTAMP_WIDTH = 230;
 const HOLDER_WIDTH = 38;
 const HOLDERS_FRAME = 32;
 
+/** What marks an element as a version's box: for its colour, and for the lessons that hide or highlight it. */
+const attributesOf = (version: VersionNode, shown: ShownKey, place: CSSProperties) => ({
+  'data-version': version.id,
+  'data-status': shown.shownOf(version).status,
+  'data-part': partsOfVersion(version, shown.model.statusOf(version)),
+  style: { ...place, ...versionVariables(versionColourIndex(version.label)) },
+});
+
+function Name({ label }: { readonly label: string | undefined }) {
+  if (!label) return null;
+
+  return (
+    <b translate="no" data-part="label" className="text-(--version)">
+      {label}
+    </b>
+  );
+}
+
 export function VersionBox(props: VersionBoxProps) {
   const { version, shown, clock, value, hasItems, hasHolders, isAncestor, isPicked, width } = props;
   const { model, hasLabels, hasClocks } = shown;
@@ -79,7 +105,7 @@ export function VersionBox(props: VersionBoxProps) {
   const changes = hasItems && hasValue ? shown.itemChangesOf(version) : undefined;
   const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[status ?? 'superseded'];
 
-  const isUsual = status === 'sibling' || status === 'superseded';
+  const isUsual = status !== undefined && USUAL.includes(status);
   const fullTag = isAncestor ? 'ancestor' : status && TAGS[status];
   const tag = isUsual && !isAncestor && width < ROOMY_WIDTH ? undefined : fullTag;
   const via = isPlain || version.request === undefined ? '' : ` ${originOf(version)}`;
@@ -88,7 +114,6 @@ export function VersionBox(props: VersionBoxProps) {
   const fits = (text = '') => estimateWidth(`${label ?? ''} ${text} ${tag ?? ''}`, FONT.small) + HEADING_FRAME <= width;
   const writer = fits(named) ? named : (hasClocks && via) || version.client;
   const hasWriter = status !== 'false-sibling' || fits(writer);
-  const colour = versionColourIndex(version.label);
   const timestamp = writtenMs !== undefined && clockText(Math.round(writtenMs * 1000));
 
   const description = [
@@ -115,19 +140,12 @@ export function VersionBox(props: VersionBoxProps) {
       aria-pressed={isPicked}
       title={description}
       {...moving(version.id, { from: version.parents.length === 1 ? version.parents[0] : undefined })}
-      data-version={version.id}
-      data-status={status}
-      data-part={partsOfVersion(version, model.statusOf(version))}
-      style={{ ...props.place, ...versionVariables(colour) }}
+      {...attributesOf(version, shown, props.place)}
       className={`flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 text-left hover:bg-raised ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => props.onPick(version)}
     >
       <span className="flex h-6.5 w-full shrink-0 items-baseline gap-2 px-0.5">
-        {label && (
-          <b translate="no" data-part="label" className="text-(--version)">
-            {label}
-          </b>
-        )}{' '}
+        <Name label={label} />{' '}
         {hasWriter && (
           <span translate="no" className={`truncate text-xs leading-6 ${fits(writer) ? 'shrink-0' : ''}`}>
             {writer}
@@ -154,6 +172,82 @@ export function VersionBox(props: VersionBoxProps) {
       )}
       {hasHolders && <Holders {...{ version, model, width, isAncestor }} />}
     </button>
+  );
+}
+
+interface CompactBoxProps extends PlacedVersion, Order {
+  readonly shown: ShownKey;
+  readonly fields: FieldLines | undefined;
+  /** The lines that a card has for its fields or its value. */
+  readonly lines: number;
+}
+
+/** The share of a row's heading that its clock may take. */
+const CLOCK_SHARE = 0.55;
+
+export function CompactVersionBox(props: CompactBoxProps) {
+  const { version, box, shape, shown, fields, clock, timestamp } = props;
+  const { label, status = 'current' } = shown.shownOf(version);
+  const isUsual = USUAL.includes(status);
+  const tag = isUsual ? undefined : TAGS[status];
+  const isStruck = status === 'overruled' || status === 'lost';
+  const fill = isStruck || status === 'reaped' ? 'bg-panel' : 'bg-(--version-soft)';
+
+  const width = box.width - 2 * CARD.padding;
+  const clockWidth = shape === 'row' ? CLOCK_SHARE * width : width;
+  const headingWidth = width - widthOf(label, tag) - (shape === 'row' ? clockWidth : 0);
+  const origin = originOf(version);
+  const writers = [...(version.client ? [`${version.client} ${origin}`, version.client] : []), origin];
+  const writer = writers.find((text) => widthOf(text) <= headingWidth);
+
+  const value = <CompactValue {...props} isStruck={isStruck} room={shape === 'chip' ? headingWidth : width} />;
+  const nameWidth = fields?.nameWidth ?? 0;
+  const order = <OrderLine {...{ clock, timestamp, nameWidth }} writer={version.dot.actor} width={clockWidth} />;
+
+  return (
+    <div
+      {...moving(version.id)}
+      {...attributesOf(version, shown, { ...inBox(box), lineHeight: units(CARD.line) })}
+      className={`flex flex-col justify-center overflow-hidden rounded-[0.65em] border px-2.5 text-xs ${shape === 'card' ? 'gap-0.75 py-1.5' : ''} ${LOOKS[isUsual ? 'current' : status]} ${fill}`}
+    >
+      <div className="flex gap-1.25">
+        <Name label={label} /> {shape === 'chip' ? value : <span className="text-ink-2">{writer}</span>}{' '}
+        {tag && (
+          <b className={`font-semibold ${shape === 'row' ? '' : 'ml-auto'} ${isStruck ? 'text-bad' : ''}`}>{tag}</b>
+        )}{' '}
+        {shape === 'row' && <div className="ml-auto">{order}</div>}
+      </div>{' '}
+      {shape === 'row' && value}
+      {shape === 'card' && (
+        <>
+          <div className="grow">{fields ? <FieldList {...{ fields, isStruck }} /> : value}</div> {order}
+        </>
+      )}
+    </div>
+  );
+}
+
+const VALUE_EM = { least: 0.86, most: 1.15 };
+
+/** A label is never cut. It shrinks a little, and otherwise leaves the version's name to stand alone. */
+function CompactValue(props: CompactBoxProps & { readonly room: number; readonly isStruck: boolean }) {
+  const { version, shown, shape, lines, room, isStruck } = props;
+  const textIn = (width: number) => valueText(shown.model.key, version, { width, fontSize: FONT.small });
+  const wrapped = shape === 'card' && lines > 1 ? textIn(WRAPPED_LINES * room) : undefined;
+  const text = version.value === undefined ? '✝ deleted' : (wrapped ?? textIn(room / VALUE_EM.least));
+  const width = estimateWidth(text, FONT.small);
+  const isWrapped = text === wrapped && width > room;
+  const em = isWrapped ? 1 : Math.min(shape === 'card' ? VALUE_EM.most : 1, room / width);
+  if (shape === 'chip' && em < VALUE_EM.least) return null;
+
+  return (
+    <span
+      translate="no"
+      style={{ fontSize: `${em}em` }}
+      className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''} ${isWrapped ? 'line-clamp-2 wrap-anywhere whitespace-normal' : ''}`}
+    >
+      {text}
+    </span>
   );
 }
 
@@ -237,7 +331,7 @@ function Tombstone({ version, shown }: Pick<VersionBoxProps, 'version' | 'shown'
   // A replica purges a tombstone only if it holds no value beside it.
   const isKept = [...model.key.holders.values()].some(({ holds, hasValue }) => hasValue && holds.includes(version.id));
   const note = useViewSelector(({ at }) => {
-    if (status !== 'current' && status !== 'sibling') return status === 'reaped' ? ' · purged' : '';
+    if (status !== 'current' && status !== 'sibling') return '';
     if (isKept) return ' · kept as a sibling';
     const left = graceLeftUs(version, at, model.settings);
     return left > 0 ? ` · ${graceText(left)} left` : ' · grace expired';

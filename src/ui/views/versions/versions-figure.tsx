@@ -13,12 +13,12 @@ import { useSubject } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture } from '../picture/picture';
 import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
 import { fieldLinesOf, fieldNamesOf } from './field-lines';
-import { FigureCard } from './figure-card';
 import { CARD, layOutFigure } from './figure-layout';
 import { noteText } from './figure-text';
 import { byNumber, type Comparison, compareVersions, decidingEntries, pickPairToCompare } from './relation';
 import type { ShownKey } from './shown-key';
 import { useKeyModel } from './use-key-model';
+import { CompactVersionBox } from './version-box';
 import {
   describeChangedFields,
   describeClock,
@@ -165,7 +165,7 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
           ))}
         </Lines>
         {cards.map((card) => (
-          <FigureCard
+          <CompactVersionBox
             key={card.version.id}
             {...card}
             {...orderOf(card.version, detailed, scene)}
