@@ -43,8 +43,8 @@ export interface FoldState {
 }
 
 // Order matters. `nodes` and `storage` need `versions` as it was before the event, to see what a node lost. `versions`
-// needs `hints` likewise. `requests` needs the updated `records`, `versions` and `loads` need both, and `traffic`
-// needs all updates.
+// needs `hints` likewise. `requests` needs the updated `messages` and `records`, `versions` and `loads` need `records`
+// and `requests`, and `traffic` needs all updates.
 const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } = {
   cluster: clusterProjection,
   nodes: nodesProjection,
@@ -112,6 +112,7 @@ export function applyEvent(state: FoldState, event: LabEvent): void {
     case 'MessageDelivered':
       messagesProjection.apply(state.messages, event, state);
       recordsProjection.apply(state.records, event, state);
+      requestsProjection.apply(state.requests, event, state);
       countsProjection.apply(state.counts, event, state);
       return;
     case 'HeartbeatRaised':

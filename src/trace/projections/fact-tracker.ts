@@ -16,7 +16,7 @@ const NAMES = [
   'ring',
   'transfers',
 ] as const;
-const MESSAGES = ['messages'] as const;
+const MESSAGES = ['messages', 'requests'] as const;
 
 export class FactTracker<Extra extends ViewName = never> {
   private readonly state: FoldState;
@@ -37,7 +37,7 @@ export class FactTracker<Extra extends ViewName = never> {
   }
 
   apply(event: LabEvent): void {
-    // Most events are messages. No other view reads them, and the facts need only those of requests.
+    // Most events are messages. Only two views read them, and the facts need only those of requests.
     if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyToViews(this.state, event, this.names);
     else if (event.kind === 'MessageDelivered' || event.request !== undefined)
       applyToViews(this.state, event, MESSAGES);

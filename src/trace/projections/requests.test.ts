@@ -100,6 +100,21 @@ describe('the trace’s requests projection', () => {
     expect(view(trace)?.skipped).toEqual([{ node: 'n3', because: 'suspected', since: 2000, standIn: 'n4' }]);
   });
 
+  it('records each exchange with a replica, and what ended it', () => {
+    const trace = coordinated(received('n1'), 'n1').by('n1', {
+      kind: 'ReadRefused',
+      request: req(1),
+      replica: node('n2'),
+    });
+    acked(trace.at(12), 'n1', 'n1', 1);
+
+    expect(foldOf(trace.events).requests.exchanges.get(req(1))).toMatchObject([
+      { node: 'n3', contact: { is: 'not-asked', from: 'n1' } },
+      { node: 'n2', contact: { is: 'refused', from: 'n1', because: 'rebuilding' } },
+      { node: 'n1', contact: { is: 'answered', from: 'n1' }, at: 12_000 },
+    ]);
+  });
+
   it('records whether a replica rejected a request because it lost data or has a newer ring (rules 18, 33)', () => {
     const trace = coordinated(received('n1'), 'n1')
       .by('n1', { kind: 'ReadRefused', request: req(1), replica: node('n2') })

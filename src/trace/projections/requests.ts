@@ -1,5 +1,5 @@
-// Projects the lifecycle of each client request. An acknowledgement counts when the coordinator receives it
-// (ReplicaAnswered), not when it is sent.
+// Projects the lifecycle of each client request, and its exchanges with the replicas. An acknowledgement counts when
+// the coordinator receives it (ReplicaAnswered), not when it is sent.
 
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
@@ -10,8 +10,9 @@ import { countOfResponse } from '../facts/quorum-count';
 import { rejectionOf } from '../facts/rejection';
 import { isBeyondReach } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
-import type { ClientEntry, ClusterView, ReplicaView, RequestView } from '../views/views';
+import type { ClientEntry, ClusterView, Exchange, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
+import { afterMessageEvent, afterRequestEvent, afterStop } from './exchanges';
 import type { Projection } from './projection';
 import { endedRecord } from './records';
 
@@ -20,15 +21,24 @@ const MAX_CLIENT_ENTRIES = 32;
 
 export interface RequestsState {
   readonly recent: Map<RequestId, RequestView>;
+  readonly exchanges: Map<RequestId, readonly Exchange[]>;
   readonly known: ClientContexts;
   readonly entries: Map<string, ClientEntry>;
 }
 
 export const requestsProjection: Projection<RequestsState> = {
-  initial: () => ({ recent: new Map(), known: new Map(), entries: new Map() }),
-  copy: ({ recent, known, entries }) => ({ recent: new Map(recent), known: new Map(known), entries: new Map(entries) }),
-  weight: ({ recent, known }) => recent.size + known.size,
+  initial: () => ({ recent: new Map(), exchanges: new Map(), known: new Map(), entries: new Map() }),
+  copy: ({ recent, exchanges, known, entries }) => ({
+    recent: new Map(recent),
+    exchanges: new Map(exchanges),
+    known: new Map(known),
+    entries: new Map(entries),
+  }),
+  weight: ({ recent, exchanges, known }) => recent.size + exchanges.size + known.size,
   apply(state: RequestsState, event: LabEvent, whole: ClusterView): void {
+    recordExchanges(state, event, whole);
+    if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered') return;
+
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) {
@@ -47,6 +57,36 @@ export const requestsProjection: Projection<RequestsState> = {
       recordResponse(state.known, next);
   },
 };
+
+const NO_EXCHANGES: readonly Exchange[] = [];
+
+function recordExchanges({ exchanges }: RequestsState, event: LabEvent, whole: ClusterView): void {
+  switch (event.kind) {
+    case 'NodeKilled':
+    case 'NodeCrashed':
+    case 'NodePaused':
+      for (const [request, before] of exchanges) exchanges.set(request, afterStop(before, event));
+      return;
+
+    case 'MessageDelivered':
+    case 'MessageLost':
+    case 'MessageRetimed': {
+      const { inFlight, ended } = whole.messages;
+      const { id, request } = (event.kind === 'MessageRetimed' ? inFlight.get(event.id) : ended.at(-1)) ?? {};
+      const before = request !== undefined && id === event.id && exchanges.get(request);
+      if (before) exchanges.set(request, afterMessageEvent(before, event, whole));
+      return;
+    }
+
+    default: {
+      if (!('request' in event) || event.request === undefined) return;
+
+      const before = exchanges.get(event.request) ?? NO_EXCHANGES;
+      const after = afterRequestEvent(before, event, whole);
+      if (after !== before) setBounded(exchanges, event.request, after, MAX_REQUESTS);
+    }
+  }
+}
 
 function recordEntry({ entries }: RequestsState, { client, request, via }: RequestView, session: number): void {
   if (client === undefined || via === 'lab' || isLoadRequest(request)) return;

@@ -75,7 +75,7 @@ export class RepairBeats {
         const versions = this.facts.names(key, event.siblings);
         const stored = this.facts.stored(owner, key);
         const hasWrite = versions.every((version) => stored?.some(({ id }) => id === version.id));
-        const healed = wasUnreachable(request, owner) && this.facts.isHealthy ? 'healed' : undefined;
+        const healed = wasUnreachable(request, owner, this.facts) && this.facts.isHealthy ? 'healed' : undefined;
         const cause = hasWrite ? 'unacknowledged' : healed;
         say({ kind: 'hint-stored', node, owner, versions, cause }, 'waiting', request.received.request);
         return;

@@ -8,7 +8,6 @@ import { homeReplicasOf } from '../facts/home-replicas';
 import { overwrittenDots } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { outranks, responseStatus } from '../facts/replicas';
-import { RequestContacts } from '../facts/request-contacts';
 import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
@@ -54,8 +53,6 @@ export class RequestBeats {
   ) {}
 
   add(event: NodeEvent): void {
-    for (const { contacts, isClosed } of this.followed) if (!isClosed) contacts.apply(event);
-
     if (event.kind === 'LabOpened') this.endSession();
     else if (event.kind === 'RequestReceived') this.receive(event);
     else if (event.kind === 'MessageLost') this.loseMessage(event);
@@ -119,7 +116,6 @@ export class RequestBeats {
       merge: undefined,
       refusal: undefined,
       lostAt: undefined,
-      contacts: new RequestContacts(received.request, this.facts.view),
       isDecided: false,
       isAnswered: false,
       isClosed: false,
@@ -398,7 +394,7 @@ export class RequestBeats {
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
       const wereUnreachable =
-        this.facts.isHealthy && silent.every((each) => each !== node && wasUnreachable(request, each));
+        this.facts.isHealthy && silent.every((each) => each !== node && wasUnreachable(request, each, this.facts));
       const owners = silent.map((each) => ownerOf(request, each));
       const areFallbacks = owners.every((owner) => !silent.includes(owner));
       return {

@@ -3,7 +3,7 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import { LAB, type Target } from '../events/event';
 import type { ReplicaStatus } from '../facts/replicas';
-import type { RequestContacts } from '../facts/request-contacts';
+import { contactWith } from '../projections/exchanges';
 import type { Beat } from './beat';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { ClientOperation } from './statements/request-statements';
@@ -52,8 +52,6 @@ export interface StoryRequest {
   refusal: NodeEvent<'RequestRefused'> | undefined;
   /** When the first message was lost. Later losses are left to the timeouts that they cause. */
   lostAt: LabTime | undefined;
-  /** Kept up to date only while the request is followed. */
-  readonly contacts: RequestContacts;
   /** The coordinator has decided the outcome, which may still be on its way to the client. */
   isDecided: boolean;
   isAnswered: boolean;
@@ -65,8 +63,8 @@ export const entryNodes = ({ received: { node } }: StoryRequest): readonly NodeI
   String(node) === LAB ? [] : [node];
 
 /** Whether a cut or a crash stopped the request's message to the node, or the response. */
-export function wasUnreachable({ contacts }: StoryRequest, node: NodeId): boolean {
-  const { is, because } = contacts.of(node) ?? {};
+export function wasUnreachable({ received }: StoryRequest, node: NodeId, { view }: ClusterFacts): boolean {
+  const { is, because } = contactWith(view.requests.exchanges.get(received.request), node) ?? {};
   return is === 'lost' && (because === 'cut' || because === 'down');
 }
 

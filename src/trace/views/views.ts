@@ -16,6 +16,7 @@ import type { TimedDot } from '../../protocol/versions/version-events';
 import type { SiblingSummary } from '../../protocol/versions/version-set';
 import type { QuorumOptions } from '../events/event';
 import type { AcknowledgedWrite } from './acknowledged-writes';
+import type { Exchange, Rejection } from './exchange-views';
 import type { LoadsView } from './load-views';
 import type { MembershipView, SuspicionsView } from './membership-views';
 import type { MerkleView } from './merkle-views';
@@ -25,6 +26,7 @@ import type { StorageView } from './storage-views';
 import type { TrafficView } from './traffic-views';
 import type { HintsView, VersionsView } from './version-views';
 
+export type * from './exchange-views';
 export type * from './load-views';
 export type * from './membership-views';
 export type * from './merkle-views';
@@ -222,6 +224,8 @@ export type ClientContextView = Pick<RequestView, 'request' | 'op' | 'context' |
 export interface RequestsView {
   /** The last 500 requests, oldest first. */
   readonly recent: ReadonlyMap<RequestId, RequestView>;
+  /** The exchanges of the last 500 requests with their replicas, each request's in the order of their latest change. */
+  readonly exchanges: ReadonlyMap<RequestId, readonly Exchange[]>;
   /** The last response that carried a context, per client and key. Use `lastResponseOf` to look one up. */
   readonly known: ReadonlyMap<string, ClientContextView>;
   /** Where each named client enters the cluster, in the order of their first requests. Traffic does not evict these. */
@@ -248,6 +252,3 @@ export interface CountsView {
   readonly readRepairs: number;
   readonly readRepairsSent: number;
 }
-
-/** Why a replica rejected its part of a request. */
-export type Rejection = 'hint-limit' | 'overloaded' | 'disk-full' | 'rebuilding' | 'newer-ring';

@@ -1,12 +1,11 @@
 // The answer to "why?": what happened at each replica of a key. It is data, so that a test can check every field.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { EventOf, LoadPlan, Operation, Outcome, Settings, StoreCause } from '../events/event';
-import type { Contact } from '../facts/request-contacts';
 import type { RingWaitCause } from '../facts/ring-wait';
 import type { QuorumGap } from '../facts/stale-reads';
 import type { Named, Quorum } from '../story/statements/terms';
 import type { Failure } from '../story/statements/wording';
-import type { Rejection } from '../views/views';
+import type { Contact, Rejection } from '../views/views';
 
 type Versions = readonly Named[];
 

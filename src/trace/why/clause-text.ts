@@ -2,7 +2,7 @@
 import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import type { StoreCause } from '../events/event';
-import { USUAL_LINK_MS } from '../facts/request-contacts';
+import { USUAL_LINK_MS } from '../facts/hindrances';
 import { versionsText, writeText } from '../story/statements/terms';
 import { ringWaitCauseText } from '../text/ring-text';
 import { momentText, percentText, timeSpanText } from '../text/units';

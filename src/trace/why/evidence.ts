@@ -4,23 +4,17 @@ import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
 import { changesFaults, isCut } from '../facts/faults';
+import { linksBetween, skippedContact, stopOf, USUAL_DISK_MS, USUAL_LINK_MS } from '../facts/hindrances';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
 import { rejectionOf } from '../facts/rejection';
 import { keyStateOf, responseStatus } from '../facts/replicas';
-import {
-  isRequestMessage,
-  linksBetween,
-  RequestContacts,
-  stopOf,
-  USUAL_DISK_MS,
-  USUAL_LINK_MS,
-} from '../facts/request-contacts';
 import type { TraceLog } from '../log/trace-log';
+import { contactWith, isRequestMessage } from '../projections/exchanges';
 import { FactTracker } from '../projections/fact-tracker';
 import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
-import type { FactView, RequestView, VersionNode } from '../views/views';
+import type { Contact, Exchange, FactView, RequestView, VersionNode } from '../views/views';
 import { type Clause, type MissReason, type NodeChange, type Reply, subjectOf } from './answer';
 import { endedLinkFaults, isEndedBy, isRecovery, type Recovery, recoveryClause } from './recoveries';
 
@@ -60,7 +54,6 @@ export class Evidence {
   readonly view: FactView;
   readonly clauses = new Map<NodeId, Clause[]>();
   readonly replies = new Map<NodeId, Reply>();
-  readonly contacts: RequestContacts;
   merge: EventOf<'SiblingsMerged'> | undefined;
   /** How each write's message to a node ended, by `r1 n2`. */
   readonly deliveries = new Map<string, MissReason | 'arrived'>();
@@ -73,6 +66,8 @@ export class Evidence {
   readonly phases = new Map<NodeId, Extract<Clause, { kind: 'phase' }>>();
   /** The index of the event at which each clause was noted, which orders those of one instant. */
   readonly order = new Map<Clause, number>();
+  /** The nodes that were skipped although no event reports it. */
+  private readonly skips = new Map<NodeId, Contact>();
   private linkChanges: readonly LabEvent[] | undefined;
   private readonly recoveries = new Map<Recovery, number>();
   private readonly tracker: FactTracker;
@@ -94,7 +89,6 @@ export class Evidence {
   ) {
     this.tracker = new FactTracker(trace.copyAtIndex(index));
     this.view = this.tracker.view;
-    this.contacts = new RequestContacts(inquiry.request, this.view);
   }
 
   /** Reads the events before `end`. The request's own events count only in the first call. */
@@ -104,6 +98,20 @@ export class Evidence {
       if (event !== undefined) this.read(event);
     }
     this.isOpen = false;
+  }
+
+  private get exchanges(): readonly Exchange[] {
+    const { request } = this.inquiry;
+    return (request && this.view.requests.exchanges.get(request)) ?? [];
+  }
+
+  /** Returns undefined if the request has not come near the node. */
+  contactOf(node: NodeId): Contact | undefined {
+    return contactWith(this.exchanges, node) ?? this.skips.get(node);
+  }
+
+  skip(from: NodeId, node: NodeId): void {
+    this.skips.set(node, skippedContact(this.view, from, node));
   }
 
   note(node: NodeId, clause: Clause, index = this.index): void {
@@ -138,7 +146,7 @@ export class Evidence {
 
   /** Notes the fault behind what has become of the request at the node. */
   noteContact(node: NodeId, at: LabTime): void {
-    const { from: peer, because } = this.contacts.of(node) ?? {};
+    const { from: peer, because } = this.contactOf(node) ?? {};
     this.noteState(node, at);
     if (peer === undefined) return;
 
@@ -218,6 +226,7 @@ export class Evidence {
     const hadHint = event.kind === 'DiskWiped' && responseStatus(this.view, key, node).holds.length > 0;
     const wasOverwrite = event.kind === 'WriteOverruled' && isOverwrite(this.view.versions, event);
     const changesBefore = this.view.ring.changes.length;
+    const contactsBefore = this.exchanges.map(({ contact }) => contact);
     this.tracker.apply(event);
 
     if (isRecovery(event)) this.recoveries.set(event, this.index);
@@ -231,7 +240,8 @@ export class Evidence {
         if (how === 'in-flight' && (event.kind === 'LabOpened' || id.endsWith(` ${node}`)))
           this.deliveries.set(id, 'stopped');
     if (event.kind === 'MessageSent' && request !== undefined) this.messages.set(event.id, request);
-    for (const changed of this.isOpen ? this.contacts.apply(event) : []) this.noteContact(changed, event.at);
+    for (const exchange of this.isOpen ? this.exchanges : [])
+      if (!contactsBefore.includes(exchange.contact)) this.noteContact(exchange.node, exchange.at);
     if (isOfWrite) this.readWrite(event, request);
     if (isOwn) this.readRequest(event, node);
     else if (event.kind === 'DiskWiped' && !hadHint) return;
@@ -440,9 +450,9 @@ export class Evidence {
 
     const beliefs = [...(this.trace.atIndex(this.index).membership.get(coordinator) ?? [])];
     for (const [node, { status, statusSince }] of beliefs) {
-      if (status === 'up' || this.contacts.of(node)) continue;
+      if (status === 'up' || this.contactOf(node)) continue;
 
-      this.contacts.skip(coordinator, node);
+      this.skip(coordinator, node);
       this.noteBelief(coordinator, { node, because: status, since: statusSince }, at);
     }
   }
@@ -460,7 +470,7 @@ export class Evidence {
     this.note(node, { kind: 'peer', peer, what: because === 'down' ? 'marked-down' : because, at: since as LabTime });
     this.noteContact(node, at);
 
-    const truth = this.contacts.of(node)?.because;
+    const truth = this.contactOf(node)?.because;
     if (truth === 'down' || truth === 'paused' || truth === 'cut') return;
 
     const believed: Clause = { kind: 'peer', peer, what: 'suspected', at };

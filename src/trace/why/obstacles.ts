@@ -1,7 +1,7 @@
 // What a node's row in the answer to "why?" shows: why it did not serve a request, or no longer has a version.
 import type { NodeId } from '../../base/ids';
-import type { Hindrance } from '../facts/request-contacts';
 import type { Named } from '../story/statements/terms';
+import type { Hindrance } from '../views/views';
 import { type Answer, type Row, subjectOf } from './answer';
 
 /** `late`: it timed out, and the trace does not show why. */

@@ -1,7 +1,7 @@
 // Finds the ends of the faults in a row of the answer to "why?".
 import type { LabTime, NodeId } from '../../base/ids';
 import type { EventOf, LabEvent, Settings } from '../events/event';
-import { isUnreliable } from '../facts/request-contacts';
+import { isUnreliable } from '../facts/hindrances';
 import type { Clause } from './answer';
 
 export type Recovery = EventOf<'NodeStarted' | 'NodeResumed' | 'LinkHealed'>;

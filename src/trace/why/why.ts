@@ -6,10 +6,10 @@ import { isLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
+import { stopOf } from '../facts/hindrances';
 import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
 import { descendsFrom } from '../facts/overwrite';
 import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
-import { type Contact, stopOf } from '../facts/request-contacts';
 import { ringWaitCause } from '../facts/ring-wait';
 import { missesOnlyTombstone, quorumGaps } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfVersion, fateOfWrite, isLoss, lostWrites } from '../facts/write-fate';
@@ -18,7 +18,7 @@ import { endedRecord } from '../projections/records';
 import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
 import { labelledName, valueName } from '../text/version-names';
-import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
+import type { ClusterView, Contact, FactView, RequestView, VersionNode } from '../views/views';
 import {
   type Answer,
   type Clause,
@@ -80,8 +80,8 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   if (via !== undefined && response?.node !== via && !evidence.replies.has(via))
     evidence.replies.set(via, { is: 'silent' });
   const primary = response?.reasonData?.code === 'unavailable-primary' ? home[0] : undefined;
-  if (via && primary && !evidence.contacts.of(primary)) {
-    evidence.contacts.skip(via, primary);
+  if (via && primary && !evidence.contactOf(primary)) {
+    evidence.skip(via, primary);
     evidence.noteContact(primary, at);
   }
   noteStanding(evidence, home, at);
@@ -158,11 +158,12 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
 
 /** A `needed` node that the request never came near can still have been down or paused. */
 function contactsOf(
-  { view, contacts, replies, clauses }: Evidence,
+  evidence: Evidence,
   needed: readonly (NodeId | undefined)[],
 ): ReadonlyMap<NodeId, Contact | undefined> {
+  const { view, replies, clauses } = evidence;
   const contactOf = (node: NodeId): Contact | undefined =>
-    contacts.of(node) ??
+    evidence.contactOf(node) ??
     (needed.includes(node) ? { is: 'not-asked', from: undefined, because: stopOf(view, node) } : undefined);
 
   const nodes = [...needed.filter((node) => node !== undefined), ...replies.keys(), ...clauses.keys()];
@@ -281,7 +282,7 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
   const home = homeReplicasOf(view, key);
   noteStanding(evidence, home, at);
   for (const node of purgeBlockers(view, key, at)) {
-    evidence.contacts.skip(home[0] ?? node, node);
+    evidence.skip(home[0] ?? node, node);
     evidence.noteContact(node, at);
     evidence.note(node, { kind: 'blocks-purge', at });
   }

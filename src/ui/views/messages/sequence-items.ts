@@ -7,6 +7,7 @@ import { countOfResponse } from '../../../trace/facts/quorum-count';
 import { SessionOpening } from '../../../trace/facts/session-opening';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
+import { isRequestMessage } from '../../../trace/projections/exchanges';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
 import { OUTCOME_WORDS } from '../../../trace/text/outcome-words';
 import type { FactView, RequestView } from '../../../trace/views/views';
@@ -35,8 +36,6 @@ const FIXED_LABELS: Partial<Readonly<Record<MessageKind, Label>>> = {
   AskSuspicion: { text: 'confirm suspicion?', tone: 'warn' },
 };
 const LOSSES = { loss: 'lost', cut: 'lost: link cut', dead: 'lost', hand: 'dropped' };
-/** Messages that a coordinator waits on. */
-const AWAITED: readonly MessageKind[] = ['CoordinateWrite', 'ReplicatePut', 'ReadReplica'];
 /** Messages that name no key, and why their receiver then stores a version. */
 const BULK_CAUSES: Partial<Readonly<Record<MessageKind, StoreCause>>> = {
   ExchangeCopies: 'anti-entropy',
@@ -151,7 +150,7 @@ class ItemBuilder {
     if (type === 'DeliverHint') this.hintLinks.set(arrow, `${from} ${to} ${event.key}`);
     this.inFlight.set(id, arrow);
     if (request === undefined || event.copyOf !== undefined) return;
-    if (!AWAITED.includes(type)) this.close(`disk ${from} ${request.request}`);
+    if (!isRequestMessage(type)) this.close(`disk ${from} ${request.request}`);
     else this.begin('wait', from, 'waiting', { request: request.request, peer: to });
   }
 
