@@ -264,8 +264,9 @@ function giveUp(q: Question): Remedy {
     unblock(q, advice, precede(q.request, steps), areRemoved(dead), 'acknowledged writes can be lost');
 
   const them = agree(dead, 'it', 'them');
-  const removals =
-    staying.length > 0 ? `remove ${namedNodes(staying)}, and then remove ${namedNodes(dead)}` : `remove ${them}`;
+  const isReplacing = q.leaving.some(({ node, change }) => change === 'replacement' && dead.includes(node));
+  const force = isReplacing ? `force the ring change by removing ${them}` : `remove ${them} a second time`;
+  const removals = staying.length > 0 ? `remove ${namedNodes(staying)}, and then ${force}` : force;
   return because('a ring change waits for a dead node until it is given up', 'rule-33-one-change-at-a-time', [
     ...(staying.length > 0
       ? variant(
@@ -273,7 +274,7 @@ function giveUp(q: Question): Remedy {
           remove(staying),
         )
       : []),
-    ...variant(`give up ${namedNodes(dead)}: ${removals} a second time, at the risk of lost writes`, [
+    ...variant(`give up ${namedNodes(dead)}: ${removals}, at the risk of lost writes`, [
       ...(staying.length > 0 ? remove(staying) : []),
       ...remove(dead),
     ]),

@@ -98,18 +98,19 @@ export function findingsText(findings: Findings, answer: Answer): FindingsText {
   return {
     ...remedy,
     faults: faultsText(findings, answer),
-    alternative: next && !remedy.note?.includes(next.advice) ? alternativeText(next, op) : '',
+    alternative: next && !remedy.note?.includes(next.advice) ? alternativeText(next, findings, op) : '',
     design: first?.design ?? next?.design,
     notes: notesOf(findings),
   };
 }
 
-function alternativeText({ advice, experiment }: Recommendation, op: string): string {
+function alternativeText({ advice, experiment }: Recommendation, findings: Findings, op: string): string {
   if (experiment === undefined) return sentence(`${advice} (not replayed)`);
 
   const limits = [
     experiment.isTradeOff && `the ${op} ${experiment.result}`,
     experiment.relapses && 'it helped only with some message delays',
+    isTooRare(findings) && 'it helped, but possibly by luck',
   ].filter(Boolean);
   return sentence(limits.length > 0 ? `${advice} (${limits.join('; ')})` : advice);
 }
@@ -184,10 +185,15 @@ function recommendationText(recommendation: Recommendation, findings: Findings, 
   };
 }
 
-function doubtText({ relapses }: Experiment, { seeds: { tried, recurred }, status }: Findings): string {
+/** Whether the anomaly recurred with no other seed, so that any change may seem to help. */
+const isTooRare = ({ seeds, status }: Findings): boolean =>
+  status === 'finished' && seeds.tried > 0 && seeds.recurred === 0;
+
+function doubtText({ relapses }: Experiment, findings: Findings): string {
+  const { recurred } = findings.seeds;
   if (relapses)
     return ` With other message delays, it did not help in ${relapses} of ${countText(recurred, 'replay')}.`;
-  return status === 'finished' && tried > 0 && recurred === 0 ? ' It helped in this replay, but possibly by luck.' : '';
+  return isTooRare(findings) ? ' It helped in this replay, but possibly by luck.' : '';
 }
 
 const UNHELPFUL = {

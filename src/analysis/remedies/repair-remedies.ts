@@ -126,7 +126,7 @@ export function recoverLoss(diagnosis: Diagnosis<'all-copies-lost'>, q: Question
 /** Applies to the nodes that kept a deleted value, as a replica or as a hint, while they were down beyond the grace period. */
 export function wipeOutdatedNodes({ hintHolders }: Diagnosis<'early-purge'>, { answer }: Question): Remedy {
   const missedDelete = (clause: Clause) =>
-    clause.kind === 'missed' && clause.because === 'down' && clause.version.digest === undefined;
+    clause.kind === 'missed' && ['down', 'stopped'].includes(clause.because) && clause.version.digest === undefined;
 
   const outages = answer.rows.flatMap(({ node, clauses }) => {
     const down = clauses.find(

@@ -143,3 +143,19 @@ it('a stale read says how its replica missed the write, and where the hint is', 
   expect(answer?.lags).toMatchObject([{ node: 'n3', because: 'cut', hint: 'pending' }]);
   await lab.close();
 });
+
+it('a node that crashes while a write is on its way was not down when it was written', async () => {
+  const lab = await create({ nodes: 3, r: 1, w: 1, hintedHandoff: false }, { seed: 1 });
+  const put = lab.put('k', 'pen', { via: 'n1' });
+  await lab.runFor(4);
+  await lab.kill('n3');
+  await Promise.all([put, lab.runFor(500)]);
+  await lab.start('n3');
+  await lab.get('k', { via: 'n3' });
+
+  const answer = whyRequest(lab.trace, requestId('r2')) ?? expect.unreachable();
+  expect(answerLines(answer).join('\n')).toMatch(
+    /n3 .*Missed “pen” .*\(stopped before the copy was stored\). Restarted/,
+  );
+  await lab.close();
+});

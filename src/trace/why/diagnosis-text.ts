@@ -180,7 +180,9 @@ function concurrencyText({ write, other, base, loser }: Diagnosis<'concurrent-wr
   const effect = loser ? ', and last-write-wins keeps only one' : '';
   if (base?.digest !== undefined && write.client !== other.client)
     return `Both clients changed ${base.text} without seeing each other’s write${when}${effect}`;
-  return `${operationText(write.version)} had not seen ${writeText(other.version)}${when}${effect || ', so both are kept'}`;
+
+  const emptyRead = write.hadReadNothing ? ' (its client’s last read had found no value)' : '';
+  return `${operationText(write.version)} had not seen ${writeText(other.version)}${emptyRead}${when}${effect || ', so both are kept'}`;
 }
 
 /** Says how the nodes lost their copies: "in a disk wipe". */

@@ -16,7 +16,7 @@ export const isRecovery = (event: LabEvent): event is Recovery =>
 export function isEndedBy(clause: Clause, node: NodeId, recovery: Recovery): boolean {
   const fault = clause.kind === 'missed' ? clause.because : 'what' in clause && clause.what;
   const isBelief = fault === 'suspected' || fault === 'marked-down';
-  const needsRestart = fault === 'down' || fault === 'removed';
+  const needsRestart = fault === 'down' || fault === 'stopped' || fault === 'removed';
   if (recovery.kind !== 'LinkHealed')
     return (
       recovery.subject === node && (isBelief || fault === 'paused' || (needsRestart && recovery.kind === 'NodeStarted'))

@@ -420,9 +420,9 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime):
       const unlisted = evidence.homes.get(version.id)?.includes(node) ? 'old-ring' : 'not-replica';
       const unsent = write.preference.includes(node) ? 'unsent' : unlisted;
       const isSettled = delivery !== undefined && delivery !== 'in-flight' && delivery !== 'stopped';
-      const because = isSettled
-        ? delivery
-        : (version.obstacles?.[node] ?? delivery ?? (isSkipped ? 'skipped' : unsent));
+      const wentDownLater = delivery === 'down' && version.obstacles?.[node] === undefined;
+      const reason = isSettled ? delivery : (version.obstacles?.[node] ?? delivery ?? (isSkipped ? 'skipped' : unsent));
+      const because = wentDownLater ? 'stopped' : reason;
       if (because === 'not-replica' && clauses.get(node)?.some((each) => subjectOf(each) === 'joined')) continue;
 
       evidence.note(node, {
