@@ -138,6 +138,8 @@ function* withinBudget<Result>(steps: Steps<Result>): Steps<Result | undefined> 
 
 const contextOf = ({ results }: Replay, request: RequestId) => JSON.stringify(results.get(request)?.response?.context);
 
+const isConflict = ({ response }: RequestResult): boolean => response?.reasonData?.code === 'conflict';
+
 class Search {
   /** The other seeds with which the anomaly recurred, and the number that were tried. */
   private readonly recurrences: number[] = [];
@@ -356,9 +358,12 @@ class Search {
     const pair = replay && this.pairWith(replay);
     if (replay === undefined || pair === undefined || this.dependsOnGuess(replay)) return { verdict: 'not-judged' };
     if (change.goal && !(replay.situation && change.goal(replay.situation, pair))) return { verdict: 'not-judged' };
+
+    // A write that now reaches its quorum, and is rejected for its context, does not clear the fault.
+    const { result } = pair;
+    if (isFault && isConflict(result) && !isConflict(before)) return { verdict: 'not-judged' };
     if (this.persistsIn(replay, change)) return { verdict: 'no-help' };
 
-    const { result } = pair;
     const isTradeOff = before.outcome === 'ok' ? result.outcome !== 'ok' : result.anomalies.includes('stale');
     const described = { isTradeOff, result: resultText(pair) };
     if (isFault) return { ...described, verdict: 'cause' };

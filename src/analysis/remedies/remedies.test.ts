@@ -277,6 +277,18 @@ it.each([{}, { nodes: 4, hintLimit: 20 }])(
   },
 );
 
+it('does not say that a partitioned write also fails without any fault, if it is then rejected for its context', async () => {
+  const lab = await open({ consistency: 'cp' });
+  await lab.client('ann').put('k', 'pen');
+  await lab.put('k', 'ink');
+  await lab.partition([['n3']]);
+  await lab.client('ann').put('k', 'cup', { via: 'n3' });
+
+  const findings = await findRemedies(await ask(lab, 'r3'));
+  expect(verdictsOf(findings)).toMatchObject({ 'no partition': 'not-judged' });
+  expect(findings.needsNoFault).toBe(false);
+});
+
 it('says that the acknowledgements for a crashed coordinator were lost', async () => {
   const lab = await open({});
   const put = lab.put('k', 'pen', { via: 'n1' });

@@ -62,7 +62,7 @@ export function missesOnlyTombstone(view: FactView, { key = '', missed, end }: R
   );
 }
 
-export interface QuorumSize {
+interface QuorumSize {
   readonly needed: number;
   readonly level: QuorumLevel | undefined;
   /** The datacenter of the request's entry node. */
@@ -70,7 +70,7 @@ export interface QuorumSize {
 }
 
 /** Whether two quorums of home replicas always share a node. Two majorities of one datacenter do even if R + W ≤ N. */
-export function mustOverlap(n: number, read: QuorumSize, write: QuorumSize): boolean {
+function mustOverlap(n: number, read: QuorumSize, write: QuorumSize): boolean {
   const local = [read, write].filter(({ level }) => level !== 'each_quorum');
   const isInOneDatacenter = local.every(({ level, dc }) => level === 'local_quorum' && dc && dc === local[0]?.dc);
   return read.needed + write.needed > n || isInOneDatacenter;

@@ -169,13 +169,6 @@ function readStaleText(
   ];
 }
 
-export function quorumGapText(gap: QuorumGap): string {
-  if (gap.kind === 'small-quorums')
-    return `R + W ≤ N (${gap.r} + ${gap.w} ≤ ${gap.n}), so the quorums need not overlap`;
-  if (gap.kind === 'local-quorum') return `the ${gap.towards}’s local_quorum counted only replicas in ${gap.dc}`;
-  return `${nodesText(gap.nodes)} counted as ${agree(gap.nodes, 'a fallback', 'fallbacks')} for the ${gap.towards} (sloppy quorum)`;
-}
-
 /** Compares the two quorums, in a caption that follows the one of the response. */
 function staleReadCaption({ readers, writers, gap }: Miss): Wording {
   const common = readers.filter((node) => writers.includes(node));
@@ -184,7 +177,8 @@ function staleReadCaption({ readers, writers, gap }: Miss): Wording {
 
   if (gap === undefined || gap.kind === 'local-quorum')
     return [`${without}, which ${nodesText(writers)} had acknowledged.`, `${without}.`];
-  if (gap.kind === 'fallback-counted') return `${quorumGapText(gap)}, so the quorums did not overlap.`;
+  if (gap.kind === 'fallback-counted')
+    return `${nodesText(gap.nodes)} counted as ${agree(gap.nodes, 'a fallback', 'fallbacks')} for the ${gap.towards} (sloppy quorum), so the quorums did not overlap.`;
   return [
     `That write waited only for ${nodesText(writers)} (W=${gap.w}) and this read only for ${nodesText(readers)} (R=${gap.r}): no overlap.`,
     `That write (W=${gap.w}) and this read (R=${gap.r}) waited for different replicas, so they did not overlap.`,
