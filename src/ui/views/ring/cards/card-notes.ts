@@ -206,7 +206,7 @@ export function arrangeNotes(notes: readonly CardNote[], widths: readonly number
   for (const note of notes) {
     const open = lines.filter((line, i) => i === 0 || line.length > 0 || !note.isOptional);
     const fits = (line: CardNote[], text: string) =>
-      textEm(notesText([...line, { ...note, text }]), note.tone === 'plain' ? 400 : 600) +
+      textEm(notesText([...line, { ...note, text }])) +
         ([...line, note].some(({ tone }) => tone === 'hint') ? ENVELOPE_EM : 0) <=
       (widths[lines.indexOf(line)] ?? 0);
 

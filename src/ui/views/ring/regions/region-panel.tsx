@@ -61,9 +61,7 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
   const keys = countOf(lackedKeys, 'key');
   const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`, `lacks ${lackedKeys}`];
   const wanted = fault ? [...lacks.map((text) => `${fault} · ${text}`), ...lacks, fault] : [...lacks, ...notes];
-  const note = wanted.find(
-    (text) => smallTextEm(fontPx) * textEm(text, fault || lacks.includes(text) ? 600 : 400) <= freeEm,
-  );
+  const note = wanted.find((text) => smallTextEm(fontPx) * textEm(text) <= freeEm);
   const tone = lacks.includes(note ?? '') ? 'font-semibold text-warn' : 'text-ink-2';
 
   const traffic = trafficOf(view, dc);
