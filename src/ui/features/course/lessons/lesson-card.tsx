@@ -223,6 +223,8 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
     );
 
   const isAnswered = phase === 'finished';
+  // In a small window, the explanation of a mistake needs the question's room.
+  const isWrong = chosen !== undefined && chosen !== ask?.right;
   return (
     <>
       {ask !== undefined && (
@@ -230,7 +232,11 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
           label="Question"
           lead={place}
           tail={phase === 'asking' ? spokenChoices(ask, goLabelOf(ask)) : undefined}
-          className={isAnswered ? 'leading-snug text-ink-2 small:text-xs' : `${STEP_TEXT} font-semibold`}
+          className={
+            isAnswered
+              ? `leading-snug text-ink-2 small:text-xs ${isWrong ? 'small:sr-only' : ''}`
+              : `${STEP_TEXT} font-semibold`
+          }
         >
           {ask.question}
         </ArrivalHeading>

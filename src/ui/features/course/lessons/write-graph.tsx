@@ -117,7 +117,7 @@ export function WriteGraph({ writes, answered, draft }: WriteGraphProps) {
       </div>
       <figcaption
         aria-hidden
-        className={`pt-1 text-center text-xs text-ink-2 md:pt-5 md:text-base ${shown.length > 1 ? '' : 'invisible'}`}
+        className={`pt-1 text-center text-xs text-ink-2 md:pt-5 md:text-base low:hidden ${shown.length > 1 ? '' : 'invisible'}`}
       >
         Arrows come from the versions that a put’s client had read.
       </figcaption>

@@ -51,7 +51,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next }
   const progress = index > 0 && !isChecked ? 'Correct so far. ' : '';
   const turn = `Your turn: put ${index + 1} of ${writes.length}`;
   return (
-    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
+    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)] low:grid low:grid-cols-[minmax(0,1fr)_minmax(0,min(23rem,50%))]! low:grid-rows-[auto_1fr]">
       <div className="px-5 py-2 md:py-4 low:py-1.5!">
         <p className="text-sm font-semibold text-accent">
           <span className="text-ok">{progress}</span>
@@ -68,14 +68,14 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next }
           A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
         </ArrivalHeading>
       </div>
-      <div className="flex items-center border-line bg-stage p-2 max-md:border-y md:row-span-2 md:border-l lg:p-10">
+      <div className="flex items-center border-line bg-stage p-2 max-md:border-y md:row-span-2 md:border-l lg:p-10 low:col-start-1 low:row-span-1! low:row-start-2 low:items-start low:border-0! low:p-1!">
         <WriteGraph
           writes={writes}
           answered={isChecked ? index + 1 : index}
           draft={isChecked ? undefined : draftClock}
         />
       </div>
-      <div className="flex flex-1 flex-col gap-3 px-5 pb-4 max-md:pt-2">
+      <div className="flex flex-1 flex-col gap-3 px-5 pb-4 max-md:pt-2 low:col-start-2 low:row-span-2 low:row-start-1 low:border-l low:border-line low:px-3 low:pt-1.5!">
         {isChecked ? (
           <FeedbackSection label="Feedback" verdict={verdictOf(marking)}>
             {parts.map((part, i) => {
@@ -91,7 +91,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next }
             <div className="flex flex-wrap gap-2">{next}</div>
           </FeedbackSection>
         ) : (
-          <form onSubmit={submit} className="space-y-2 md:space-y-3">
+          <form onSubmit={submit} className="space-y-2 md:space-y-3 low:*:mb-1.5!">
             {parts.map((part, i) => (
               <AnswerField
                 key={part.label}
