@@ -49,7 +49,7 @@ for (const [name, query] of [
   test(`no caption of the ${name} passes over a loading picture`, { tag: '@nightly' }, async ({ page }) => {
     test.slow();
     await page.goto(`./${query}${LINK}`);
-    await expect(page.getByText(/^24 actions in|^Plays for/)).toBeVisible();
+    await expect(page.getByText(/^Measuring the playing time|^Plays for/)).toBeVisible();
     await expect(page.getByText(/(own|my) cluster/)).toHaveCount(0);
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });

@@ -65,7 +65,7 @@ function TitleCard() {
   const { togglePlay } = useActions();
 
   return (
-    <TitleFrame name={name} note={<RecordingLength />}>
+    <TitleFrame name={name} note={<RecordingLength />} hasPicture>
       <Button look="primary" className="h-12! px-6! text-lg" onClick={() => void togglePlay()}>
         <Play aria-hidden size="1.125rem" /> Play
       </Button>

@@ -7,15 +7,19 @@ import { ReplayProgress } from '../top-bar/replay-progress';
 interface TitleFrameProps {
   readonly name: string | undefined;
   readonly note: ReactNode;
+  /** Whether the run's first picture is behind it. The title then takes the player's place. */
+  readonly hasPicture?: boolean;
   readonly children: ReactNode;
 }
 
-export function TitleFrame({ name, note, children }: TitleFrameProps) {
+export function TitleFrame({ name, note, hasPicture, children }: TitleFrameProps) {
   return (
-    <div className="absolute inset-0 z-10 flex items-center justify-center bg-stage/55 p-3">
-      <div className="flex max-w-full min-w-[min(100%,20rem)] flex-col items-center gap-4 rounded-2xl bg-stage p-6 shadow-lg ring-1 ring-line low:gap-2 low:p-3">
+    <div className={`absolute inset-0 z-10 flex justify-center p-3 ${hasPicture ? 'items-end' : 'items-center'}`}>
+      <div className="flex max-w-full min-w-[min(100%,20rem)] flex-col items-center gap-2 rounded-2xl bg-panel px-6 py-3 shadow-lg ring-1 ring-line small:gap-1 small:py-2">
         {name !== undefined && (
-          <h2 className="line-clamp-3 text-center text-3xl font-semibold text-balance wrap-anywhere">{name}</h2>
+          <h2 className="line-clamp-3 text-center text-2xl font-semibold small:text-base text-balance wrap-anywhere">
+            {name}
+          </h2>
         )}
         <p className="h-6 text-base text-ink-2">{note}</p>
         {children}
