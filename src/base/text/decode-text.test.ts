@@ -40,8 +40,13 @@ it('decodeText names the encoding as the cause, and the option if there is one',
 
 it('decodeText reads UTF-16 without a byte order mark only if it is chosen', () => {
   const bytes = utf16('id,name', 'le');
-  expect(() => decodeText(bytes)).toThrow('its encoding is not UTF-8');
+  expect(() => decodeText(bytes)).toThrow('it has zero bytes');
   expect(decodeText(bytes, { encoding: 'utf-16le' })).toBe('id,name');
+});
+
+it('decodeText keeps a zero character if the encoding is known', () => {
+  expect(decodeText(utf8('a\0'), { encoding: 'utf-8' })).toBe('a\0');
+  expect(decodeText(utf16('\ufeffa\0', 'le'))).toBe('a\0');
 });
 
 it.each([

@@ -17,19 +17,20 @@ export function decodeText(bytes: Uint8Array, { encoding, option }: DecodeOption
   if (name === null)
     throw new LabError('bad-encoding', `there is no encoding '${encoding}'. Use a name such as windows-1252`);
 
-  const wrongEncoding = (): LabError => {
-    const choice = option && !marked ? `, or give its encoding with ${option}, such as windows-1252` : '';
-    return new LabError('bad-encoding', `its encoding is not ${name.toUpperCase()}. Save it as UTF-8${choice}`);
+  const encodingError = (cause: string, example: string): LabError => {
+    const choice = option && !marked ? `, or give its encoding with ${option}, such as ${example}` : '';
+    return new LabError('bad-encoding', `${cause}. Save it as UTF-8${choice}`);
   };
 
   let text: string;
   try {
     text = new TextDecoder(name, { fatal: true }).decode(bytes);
   } catch {
-    throw wrongEncoding();
+    throw encodingError(`its encoding is not ${name.toUpperCase()}`, 'windows-1252');
   }
 
-  // UTF-16 without a mark can be valid UTF-8, and UTF-32 valid UTF-16. Both then have zeros among the characters.
-  if (marked !== 'utf-8' && text.includes('\0')) throw wrongEncoding();
+  // UTF-32's mark reads as that of UTF-16 and a zero. UTF-16 without a mark can be valid UTF-8.
+  if (marked ? text.startsWith('\0') : encoding === undefined && text.includes('\0'))
+    throw encodingError('it has zero bytes, so it may be binary or in another encoding', 'utf-16le');
   return text;
 }
