@@ -108,6 +108,10 @@ export function annotationsOf(
   const key = shownKey ?? (hasOneKey ? undefined : requests.at(-1)?.key);
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
 
+  // The sides' labels assume that fallbacks count, so they would contradict a request with PR or PW.
+  const { pr, pw } = requests.at(-1)?.quorum ?? {};
+  const needsHomeReplicas = Boolean(pr || pw);
+
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
   const partitionedAt = partitionStart(
@@ -135,7 +139,7 @@ export function annotationsOf(
 
   return {
     summaries:
-      key === undefined || hidden.includes('sides')
+      key === undefined || hidden.includes('sides') || needsHomeReplicas
         ? []
         : sides.map(({ nodes }) => ({
             ...summarizeSide(view, settings, nodes, key, ring),

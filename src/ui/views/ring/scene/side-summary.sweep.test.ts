@@ -163,3 +163,14 @@ it('shows no earlier result while a put waits at a paused node', async () => {
   expect(shown(lab).clients).toMatchObject([{ node: 'n1', response: 'ok' }]);
   await lab.close();
 });
+
+it('makes no claim about the sides beside a request that needs home replicas', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.partition([['n1', 'n2']]);
+  expect((await lab.get(KEY, { via: 'n1', pr: 2 })).outcome).toBe('failed');
+  expect(shown(lab).summaries).toEqual([]);
+
+  await lab.get(KEY, { via: 'n1', r: 1 });
+  expect(shown(lab).summaries).toHaveLength(2);
+  await lab.close();
+});
