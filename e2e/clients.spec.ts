@@ -63,6 +63,8 @@ test('two clients create siblings across a partition by mouse, and resolving the
 
   await expect(value).toHaveValue('');
   await client(page).getByRole('button', { name: 'Resolve…' }).click();
+  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(/ink.*mug/);
+  await page.keyboard.press('Enter'); // it must not choose a sibling
   await page.getByRole('button', { name: 'Put merged value' }).click();
   const current = page.locator('[data-version][data-status=current]');
   await expect(current).toContainText('pen, ink, mug');

@@ -80,6 +80,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
     <DialogFrame
       title={`Resolve ${keyName}`}
       description={`The value that ${name} writes replaces all the versions shown here.`}
+      readOnly // otherwise Enter would replace the proposed merge with the first sibling
       onClose={onClose}
       footer={
         siblings === undefined ? undefined : hasNoConflict ? (
