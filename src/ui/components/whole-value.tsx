@@ -18,6 +18,10 @@ interface WholeValueProps {
 /** A longer value scrolls, so it needs the keyboard focus. */
 const MAX_UNSCROLLED_CHARACTERS = 80;
 
+/** JSON has no spaces, so its lines would otherwise break within words. */
+const breakableAtCommas = (json: string): ReactNode =>
+  [...json.split(/(?<=,)/).entries()].flatMap(([place, part]) => [part, <wbr key={place} />]);
+
 export function WholeValue({ name, value, children }: WholeValueProps) {
   const lab = useLab();
   const logged = useMemo(() => value && findWholeValue(lab, name, value), [lab, name, value]);
@@ -26,6 +30,8 @@ export function WholeValue({ name, value, children }: WholeValueProps) {
   const whole = logged ?? findWholeValue(lab, name, value, result?.nodes);
   const { preview, type, sizeBytes } = whole ?? value;
   const isLong = preview.length > MAX_UNSCROLLED_CHARACTERS || preview.includes('\n');
+  const text = type === 'string' ? `"${preview}"` : type === 'bytes' ? `0x${preview}` : preview;
+
   return (
     <div className="min-w-0 text-xs">
       <p
@@ -34,7 +40,7 @@ export function WholeValue({ name, value, children }: WholeValueProps) {
         {...(isLong && { tabIndex: 0 })}
         className="max-h-40 overflow-y-auto font-mono whitespace-pre-wrap wrap-anywhere"
       >
-        {type === 'string' ? `"${preview}"` : type === 'bytes' ? `0x${preview}` : preview}
+        {type === 'json' && !isLong ? breakableAtCommas(text) : text}
       </p>
       {whole !== undefined && children?.(whole)}
       {whole === undefined && (

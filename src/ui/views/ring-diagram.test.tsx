@@ -431,6 +431,7 @@ describe('a client', () => {
 
     await page.getByRole('button', { name: 'Get', exact: true }).click();
     await expect.poll(() => nodeOf('phone')).toBe('n2');
+    expect(textOf('[data-client=phone]')).toContain('(n1 is down)');
     await expect.poll(() => lab.view('requests').entries.get('phone')?.via).toBe('n2');
     const { startedAt } = [...lab.view('requests').recent.values()].at(-1) ?? expect.unreachable();
     await lab.runFor(500);

@@ -161,6 +161,8 @@ function Slot({ slot, dock: { client, others } }: { readonly slot: DockSlot; rea
       return client && <WhyButton request={client.id} className="min-h-6! min-w-0!" />;
     case 'resolve':
       return client && <ResolveButton client={client} />;
+    case 'detour':
+      return <span className="shrink-0 text-bad">{slot.text}</span>;
     case 'more':
       return (
         <span title={`Also here: ${others.join(', ')}`} className="shrink-0 font-semibold text-ink-2">

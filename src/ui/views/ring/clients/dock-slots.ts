@@ -7,7 +7,7 @@ import type { ClientAnnotation } from '../scene/annotations';
 import { type Chip, onlyName, onlyValue } from '../scene/value-chips';
 
 export type DockSlot =
-  | { readonly kind: 'name' | 'request' | 'outcome' | 'lead-in' | 'time' | 'more'; readonly text: string }
+  | { readonly kind: 'name' | 'detour' | 'request' | 'outcome' | 'lead-in' | 'time' | 'more'; readonly text: string }
   | { readonly kind: 'value'; readonly chip: Chip }
   | { readonly kind: 'quorum'; readonly label: string; readonly answers: readonly Answer[] }
   | { readonly kind: 'why' | 'resolve' };
@@ -35,6 +35,7 @@ const DROPPED: readonly DockSlot['kind'][] = [
   'request',
   'time',
   'lead-in',
+  'detour',
   'quorum',
   'why',
   'resolve',

@@ -104,12 +104,14 @@ export function useDocks(
     if (area === undefined || card === undefined) return [];
 
     const client = clientOf(name);
+    const avoided = avoidedNode(useUiStore.getState(), name, view);
     const isLast = drawn.findLast((docking) => docking.node === node)?.name === name;
     const others = atNode(node).flatMap((docking, place) =>
       isLast && place >= MAX_DOCKS_PER_NODE ? docking.name : [],
     );
     const slots: readonly DockSlot[] = [
       { kind: 'name', text: name },
+      ...(avoided ? [{ kind: 'detour', text: `(${avoided} is down)` } as const] : []),
       ...(client ? slotsOf(client, style) : []),
       ...(others.length > 0 ? [{ kind: 'more', text: `+${others.length}` } as const] : []),
     ];

@@ -77,8 +77,7 @@ export function useRingGestures({ links, points, canCut, targetAt, click, openMe
   };
 
   const updateHover = (next: Hovered) => {
-    if (isSameTarget(hovered?.target, next?.target)) return;
-    setHovered(next);
+    if (!isSameTarget(hovered?.target, next?.target)) setHovered(next);
     hover?.(next?.target);
   };
 
@@ -100,10 +99,12 @@ export function useRingGestures({ links, points, canCut, targetAt, click, openMe
 
   const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
     const oneWay = event.altKey || event.shiftKey;
-    const found = targetAt(at, oneWay);
-    // A card's name and values are buttons, and still belong to their node.
-    const target = isOnControl(event) && found?.kind !== 'node' ? undefined : found;
-    updateHover(target && { target, at, oneWay });
+    const target = targetAt(at, oneWay);
+    if (!isOnControl(event)) return updateHover(target && { target, at, oneWay });
+
+    // A card's name and values have their own tooltips, and still point at their node.
+    setHovered(undefined);
+    hover?.(target?.kind === 'node' ? target : undefined);
   };
 
   const extendStroke = (start: Press, at: Point, event: PointerEvent<HTMLElement>) => {
