@@ -171,6 +171,8 @@ test.each([
   ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*without any fault'],
   ['region-outage-split-up', 'r1', '^(?!.*no crash).*by the outage of west'],
   ['named-context', 'r5', 'It also happens in a replay without any fault'],
+  ['faultless-with-another-seed', 'r6', 'without any fault, with other message delays'],
+  ['hint-for-a-removed-node', 'r5', '^(?!.*Handed the key off).*Handed off and deleted the hint for n3'],
 ])('--check --why is right about %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--check', '--why', request)).toMatch(new RegExp(expected, 's'));
 });

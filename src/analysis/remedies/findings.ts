@@ -222,8 +222,10 @@ function notesOf(findings: Findings): readonly string[] {
   if (status !== 'running' && status !== 'finished') return [`Nothing was replayed, because ${NOT_REPLAYED[status]}.`];
 
   const untried = experiments.filter(({ verdict }) => verdict === 'untried').length;
+  const isWithOtherSeed = experiments.find(({ fault }) => fault !== undefined)?.verdict !== 'no-help';
   const notes = [
-    needsNoFault && 'It also happens in a replay without any fault.',
+    needsNoFault &&
+      `It also happens in a replay without any fault${isWithOtherSeed ? ', with other message delays' : ''}.`,
     seeds.recurred < seeds.tried &&
       `This outcome depends on message delays: it recurred with ${seeds.recurred} of ${countText(seeds.tried, 'other seed')}.`,
     seeds.tried === 0 &&

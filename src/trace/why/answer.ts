@@ -59,7 +59,11 @@ export type Clause = { readonly at: LabTime } & (
       readonly source?: NodeId | undefined;
     }
   | { readonly kind: 'hinted'; readonly versions: Versions; readonly owner: NodeId }
-  | { readonly kind: 'hint-ended'; readonly owner: NodeId; readonly how: 'delivered' | 'expired' | 'lost' | 'rejected' }
+  | {
+      readonly kind: 'hint-ended';
+      readonly owner: NodeId;
+      readonly how: 'delivered' | 'handed-off' | 'expired' | 'lost' | 'rejected';
+    }
   | { readonly kind: 'hint-held'; readonly owner: NodeId }
   | { readonly kind: 'discarded'; readonly versions: Versions; readonly winner: Named }
   | { readonly kind: 'missed'; readonly version: Named; readonly from: NodeId; readonly because: MissReason }

@@ -44,6 +44,7 @@ const PHASES = {
 
 const HINT_ENDS = {
   delivered: 'Delivered and deleted the hint',
+  'handed-off': 'Handed off and deleted the hint',
   expired: 'Dropped the expired hint',
   lost: 'Lost the corrupt hint',
   rejected: 'At the hint limit: rejected a hint',

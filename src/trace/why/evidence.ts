@@ -24,7 +24,6 @@ const CHANGES: Partial<Record<LabEvent['kind'], NodeChange>> = {
   DiskPutAside: 'replaced',
   BitFlipped: 'flipped',
   TombstoneReaped: 'purged',
-  KeyHandedOff: 'handed-off',
   ClockTruncated: 'truncated',
 };
 const HINT_ENDS = {
@@ -273,6 +272,11 @@ export class Evidence {
       case 'HintLost':
       case 'HintRefused':
         this.note(node, { kind: 'hint-ended', owner: event.owner, how: HINT_ENDS[event.kind], at });
+        return;
+
+      case 'KeyHandedOff':
+        if (event.hintFor === undefined) this.note(node, { kind: 'changed', what: 'handed-off', at });
+        else this.note(node, { kind: 'hint-ended', owner: event.hintFor, how: 'handed-off', at });
         return;
 
       case 'WriteOverruled': {

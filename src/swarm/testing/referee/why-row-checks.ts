@@ -82,7 +82,7 @@ export function wasMissed(node: NodeId, write: Version, because: MissReason, end
 function hasChanged(node: NodeId, what: NodeChange, m: Moment): boolean {
   const isCommanded = (kind: 'Wipe' | 'ImportDisk' | 'FlipBit' | 'ResumeNode') =>
     m.commands(kind).some((each) => each.node === node);
-  const isReported = (kind: 'TombstoneReaped' | 'KeyHandedOff' | 'ClockTruncated' | 'RecordUnreadable') =>
+  const isReported = (kind: 'TombstoneReaped' | 'ClockTruncated' | 'RecordUnreadable') =>
     m.eventsOf(node, kind).some(({ key }) => key === m.key);
   const hasBooted = m.witness.boots.some((boot) => boot.node === node && boot.at === m.at);
 
@@ -94,7 +94,7 @@ function hasChanged(node: NodeId, what: NodeChange, m: Moment): boolean {
     unreadable: () => isReported('RecordUnreadable'),
     'not-recovered': () => hasBooted && m.replica(node).includes(undefined),
     purged: () => isReported('TombstoneReaped') && m.replica(node).includes(undefined),
-    'handed-off': () => isReported('KeyHandedOff'),
+    'handed-off': () => m.eventsOf(node, 'KeyHandedOff').some(({ key, hintFor }) => key === m.key && !hintFor),
     truncated: () => isReported('ClockTruncated'),
     restarted: () => hasBooted,
     resumed: () => isCommanded('ResumeNode'),
@@ -280,6 +280,8 @@ function isTrue(clause: Clause, row: Row, end: Moment): boolean {
         )
       );
     case 'hint-ended':
+      if (clause.how === 'handed-off')
+        return m.eventsOf(node, 'KeyHandedOff').some((each) => isOfKey(each) && each.hintFor === clause.owner);
       return m.eventsOf(node, HINT_ENDS[clause.how]).some((each) => isOfKey(each) && each.owner === clause.owner);
     case 'hint-held':
       return m.records.some(
