@@ -5,6 +5,7 @@ import { create } from '../../../../lab/node-lab';
 import { parseScript, runScript } from '../../../../lab/scripts/script';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionsOf } from '../story/captions';
+import { scenesOf } from './scenes';
 import { planSlides } from './slide-plan';
 
 const CART = new URL('../../../../integration/fixtures/story/cart.json', import.meta.url);
@@ -48,4 +49,19 @@ it('last-write-wins has no siblings to draw, and an empty run has no slides', { 
   expect(graphs).toEqual([]);
   expect(slides.at(-1)?.text).toContain('1 acknowledged write was lost.');
   expect((await slidesOf([])).slides).toEqual([]);
+});
+
+it('a crash is not named as the cause of a hint’s delivery', async () => {
+  const steps = [
+    { kill: 'n3' },
+    { put: ['cart:alice', 'pen'], via: 'n1' },
+    { whenIdle: true },
+    { start: 'n3' },
+    { kill: 'n5' },
+    { runFor: 10_000 },
+  ];
+  const { slides } = await slidesOf(parseScript(JSON.stringify({ steps })).script.steps);
+  expect(scenesOf(slides, () => 'ring').map(({ name }) => name)).toContain(
+    'n5 crashes; meanwhile, hints are delivered',
+  );
 });
