@@ -100,7 +100,7 @@ it('keeps, releases and enlarges a figure by keyboard', async () => {
 it('gives the stage to the large ring and to a presenter, and takes it back', async () => {
   await mountLaboratory();
   await button('Enlarge Hash ring').click();
-  await expect.poll(() => all('[data-mode=placement]')).toHaveLength(1);
+  await expect.poll(() => all('[data-mode=walk]')).toHaveLength(1);
   expect(figures()).toEqual([]);
   await userEvent.keyboard('{Escape}');
   await expect.poll(figures).toEqual(['ring']);

@@ -13,6 +13,8 @@ import { MainDiagram, useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory, mountLesson } from '../../testing/mount-page';
+import { RingRow } from '../hash-ring/ring-row';
+import { WalkFigure } from '../hash-ring/walk-figure';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
 import { LOOKS } from '../merkle/merkle-tree';
@@ -22,8 +24,6 @@ import { VersionsFigure } from '../versions/versions-figure';
 import { VersionsRow } from '../versions/versions-row';
 import { VersionsView } from '../versions/versions-view';
 import { placeOfToken, walkOf } from '../walk/walk';
-import { RingRow } from './ring-row';
-import { WalkFigure } from './walk-figure';
 
 // The row and the figure of the hash ring.
 describe('the ring', () => {
@@ -553,10 +553,10 @@ describe('the figures of data', () => {
     ] as const)('has no %s in a figure or its description if a lesson hides that', async (part, pattern) => {
       const figures = MECHANISMS.map(({ name, Figure }) => <Figure key={name} />);
       await mount(<MainDiagram value>{figures}</MainDiagram>, { lab: await forkedSeat(), ui, size: [376, 820] });
-      await expect.poll(() => document.body.innerHTML).toMatch(pattern);
+      await expect.poll(() => all('#root')[0]?.innerHTML).toMatch(pattern);
 
       useScreen.setState({ hidden: [part] });
-      await expect.poll(() => document.body.innerHTML).not.toMatch(pattern);
+      await expect.poll(() => all('#root')[0]?.innerHTML).not.toMatch(pattern);
     });
 
     it('has one field on each line in Resolve', async () => {

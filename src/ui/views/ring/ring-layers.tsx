@@ -20,7 +20,7 @@ import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
 
-const EnlargedRing = prefetchedComponent(async () => (await import('../mechanisms/enlarged-ring')).EnlargedRing);
+const EnlargedRing = prefetchedComponent(async () => (await import('../hash-ring/enlarged-ring')).EnlargedRing);
 const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);

@@ -59,7 +59,7 @@ export function nearestOnEdge({ x, y, width, height }: Box, to: Point): Point {
     : { x: clamp(to.x, x + corner, x + width - corner), y: to.y < y ? y : y + height };
 }
 
-export function distanceToFarthestCorner(box: Box, point: Point): number {
+function distanceToFarthestCorner(box: Box, point: Point): number {
   const dx = Math.max(Math.abs(box.x - point.x), Math.abs(box.x + box.width - point.x));
   const dy = Math.max(Math.abs(box.y - point.y), Math.abs(box.y + box.height - point.y));
   return Math.hypot(dx, dy);
