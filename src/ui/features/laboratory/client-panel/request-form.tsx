@@ -31,7 +31,8 @@ const TYPES = [
 
 const BLIND_TOOLTIP = 'A blind put or delete is sent without a causal context, as if the client had never read the key';
 
-const placeholderOf = ({ lacks }: ValueBox): string => (lacks === 'siblings' ? 'merged value' : 'value');
+const placeholderOf = ({ lacks }: ValueBox): string =>
+  lacks === 'siblings' ? 'Enter the merged value' : 'Enter a value';
 
 const LevelControl = prefetchedComponent(async () => (await import('../request-quorum/level-control')).LevelControl);
 const CausalContextLine = prefetchedComponent(async () => (await import('./causal-context-line')).CausalContextLine);

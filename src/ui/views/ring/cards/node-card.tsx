@@ -71,7 +71,7 @@ export const NodeCard = memo(
         {probed !== undefined && probed >= 0 && kind === 'card' && (
           <span
             aria-hidden
-            className={`absolute -top-[0.9em] left-1/2 -translate-x-1/2 rounded-full bg-accent px-[0.5em] font-bold text-accent-ink ${SMALL_TEXT}`}
+            className={`absolute -top-[0.9em] right-[2em] rounded-full bg-accent px-[0.5em] font-bold text-accent-ink ${SMALL_TEXT}`}
           >
             {ordinal(probed + 1)}
           </span>

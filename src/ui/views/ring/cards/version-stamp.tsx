@@ -10,7 +10,7 @@ export function VersionStamp({ keyName, id }: { readonly keyName: string; readon
   if (stamp.kind === 'timestamp')
     return (
       <span data-part="timestamp" className="shrink-0 whitespace-nowrap text-ink-2">
-        <span className="max-sm:sr-only @max-[14em]/chips:sr-only">timestamp </span>
+        <span className="max-sm:sr-only @max-[17em]/chips:sr-only">timestamp </span>
         <span className="text-ink tabular-nums">{stamp.time}</span>
       </span>
     );

@@ -138,14 +138,23 @@ function Name({ name, node, isChosen, button }: NameProps) {
   );
 }
 
-function Slot({ slot, dock: { client, others } }: { readonly slot: DockSlot; readonly dock: Dock }) {
+function Slot({ slot, dock: { client, others, lines } }: { readonly slot: DockSlot; readonly dock: Dock }) {
   const outcome = `font-semibold ${TONE_COLOURS[client?.tone ?? 'running']}`;
 
+  const hasSiblings = lines.flat().filter(({ kind }) => kind === 'value').length > 1;
+
   switch (slot.kind) {
-    case 'value':
+    case 'value': {
+      const isLong = mayBeCut(slot.chip);
       return (
-        <ValueChip aria-hidden chip={slot.chip} className={`h-[1.45em]! ${mayBeCut(slot.chip) ? '' : 'shrink-0'}`} />
+        <ValueChip
+          aria-hidden
+          chip={slot.chip}
+          isSmall={isLong && hasSiblings}
+          className={`h-[1.45em]! ${isLong ? '' : 'shrink-0'}`}
+        />
       );
+    }
     case 'quorum':
       return (
         <span aria-hidden translate="no" data-part="quorum-slots" className="max-w-full shrink-0 truncate text-ink-2">
