@@ -36,7 +36,7 @@ import { layOutMerkle } from '../../ui/views/merkle/merkle-layout';
 import { headlineOf, merkleModel, merkleSubject } from '../../ui/views/merkle/merkle-model';
 import { levelOf } from '../../ui/views/merkle/merkle-scene';
 import { messagesModel } from '../../ui/views/messages/messages-model';
-import { ringModel } from '../../ui/views/ring/scene/ring-model';
+import { ringModel } from '../../ui/views/network/scene/ring-model';
 import { layOutCompaction } from '../../ui/views/storage/compaction-layout';
 import { CompactionLoader } from '../../ui/views/storage/compaction-loader';
 import { layOutEngine } from '../../ui/views/storage/storage-layout';

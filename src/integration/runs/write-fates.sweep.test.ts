@@ -27,7 +27,7 @@ import { beatsOf } from '../../trace/story/story';
 import type { FactView } from '../../trace/views/views';
 import { isOutage } from '../../ui/views/messages/sequence';
 import { storySequence } from '../../ui/views/messages/sequence-scope';
-import { cardValues } from '../../ui/views/ring/cards/card-values';
+import { cardValues } from '../../ui/views/network/cards/card-values';
 
 const idsOf = ({ siblings }: VersionSet) => siblings.map(({ dot }) => versionId(dot));
 

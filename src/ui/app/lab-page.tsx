@@ -21,7 +21,7 @@ import { parseDialogRoute } from '../state/routes';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
-import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
+import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout } from './layout/lab-layout';
 import { Narration } from './layout/narrated-stage';

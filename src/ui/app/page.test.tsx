@@ -26,7 +26,7 @@ import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { createLab, mount, screenshot } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
-import { boxesOverlap } from '../views/ring/geometry/label-placement';
+import { boxesOverlap } from '../views/picture/geometry/label-placement';
 import { useRunRoute } from './use-run-route';
 
 // No notice covers the network, a figure, the rows, or Put and Get.

@@ -26,7 +26,7 @@ import { useHeldClock } from '../playback/store';
 import { useScreen, useShows } from '../session/use-screen';
 import { shownRun, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, showTab, useUiStore } from '../state/ui-store';
-import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
+import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';
 import { useIsVisible } from './visibility';

@@ -1,5 +1,5 @@
 // Checks the clients in the network's picture by measuring the page.
-import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from '../views/ring/geometry/label-placement';
+import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from '../views/picture/geometry/label-placement';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();

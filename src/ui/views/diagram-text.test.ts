@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { boxText } from '../../course/problems/figure-text';
 import { create } from '../../lab/node-lab';
-import { ringSummary } from './ring/scene/node-status';
-import { partitionSides } from './ring/scene/partition-sides';
+import { ringSummary } from './network/scene/node-status';
+import { partitionSides } from './network/scene/partition-sides';
 import { describeClock, describeVersion } from './versions/version-text';
 
 it('the ring’s summary names the key, the nodes that are down, the sides and the other cut links', async () => {

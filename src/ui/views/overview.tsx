@@ -12,7 +12,7 @@ import { useUiStore } from '../state/ui-store';
 import { highlightedFigure, useFollowedFigure } from './common/use-figure';
 import { useTheme } from './common/use-theme';
 import type { MechanismsShape } from './mechanisms/mechanisms';
-import { useHasLargeRing } from './ring/scene/large-ring';
+import { useHasLargeRing } from './network/scene/large-ring';
 import { RingDiagram } from './ring-diagram';
 
 const Mechanisms = prefetchedComponent(async () => (await import('./mechanisms/mechanisms')).Mechanisms);

@@ -16,8 +16,8 @@ import { useUiStore } from '../state/ui-store';
 import { clientProblems, isPluggedInto } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
-import { boxesOverlap } from './ring/geometry/label-placement';
-import { MovableTokenContext } from './ring/scene/movable-token';
+import { MovableTokenContext } from './network/scene/movable-token';
+import { boxesOverlap } from './picture/geometry/label-placement';
 import { RingDiagram } from './ring-diagram';
 import { OnStage } from './why/why-button';
 

@@ -9,13 +9,13 @@ import { useQuietView, useViewSelector } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useScreen, useShows } from '../session/use-screen';
 import { useUiStore } from '../state/ui-store';
-import { RingLayers } from './ring/ring-layers';
-import { setRingEnlarged } from './ring/scene/large-ring';
-import { useRingFrame } from './ring/scene/use-ring-frame';
-import { useRingScene } from './ring/scene/use-ring-scene';
+import { RingLayers } from './network/ring-layers';
+import { setRingEnlarged } from './network/scene/large-ring';
+import { useRingFrame } from './network/scene/use-ring-frame';
+import { useRingScene } from './network/scene/use-ring-scene';
 
 const GridDiagram = lazyComponent(async () => (await import('./grid/grid-diagram')).GridDiagram);
-const RingShares = prefetchedComponent(async () => (await import('./ring/band/ring-shares')).RingShares);
+const RingShares = prefetchedComponent(async () => (await import('./network/band/ring-shares')).RingShares);
 
 interface RingDiagramProps {
   /** Draws the small picture beside another view, with tiles for nodes and no labels. */

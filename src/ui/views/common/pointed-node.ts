@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { NodeId } from '../../../base/ids';
-import type { Place } from '../walk/walk';
+import type { Place } from '../ring/walk/walk';
 
 /** The node under the pointer in the network. The hash ring marks its tokens and ranges. */
 export const usePointedNode = create<{ readonly node?: NodeId | undefined }>(() => ({}));

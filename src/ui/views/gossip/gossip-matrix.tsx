@@ -4,7 +4,7 @@ import type { NodeId } from '../../../base/ids';
 import { MAX_FULLY_MONITORED, peerEntriesFor } from '../../../trace/headlines/gossip-focus';
 import { ageText } from '../../../trace/headlines/gossip-headline';
 import { useLab } from '../../context/lab-context';
-import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
+import { MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
 import { changedAt, recentRounds, roundToShow } from './gossip-rounds';
 import { entryOf, MembershipEntry } from './membership-entry';
 import { CELL_SHAPES } from './membership-text';

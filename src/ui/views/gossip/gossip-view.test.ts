@@ -8,7 +8,7 @@ import { create } from '../../../lab/node-lab';
 import { resolveFocus } from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
-import { nodeStatus } from '../ring/scene/node-status';
+import { nodeStatus } from '../network/scene/node-status';
 import { toneOf } from './belief-squares';
 import { HeartbeatChart } from './heartbeat-chart';
 import { suspicionSteps } from './suspicion-path';

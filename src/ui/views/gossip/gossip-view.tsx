@@ -27,7 +27,7 @@ import { goToNode, MomentRow } from '../common/moment-row';
 import { useMoment, useNarratedChoice } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
-import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
+import { MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
 import { gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';

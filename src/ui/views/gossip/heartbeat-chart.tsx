@@ -12,7 +12,7 @@ import type { FaultPeriod } from '../../../trace/log/fault-history';
 import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
 import type { Size } from '../../browser/use-size';
 import { nodeListText } from '../../format/numbers';
-import { boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
+import { boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
 
 interface HeartbeatChartProps {
   readonly state: GossipState;

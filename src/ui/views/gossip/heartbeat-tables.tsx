@@ -6,7 +6,7 @@ import type { DiagramPart } from '../../../course/parts';
 import { isDown } from '../../../trace/facts/faults';
 import type { Focus } from '../../../trace/headlines/gossip-focus';
 import type { FigureRoom } from '../common/figure-frame';
-import { estimateWidth } from '../ring/geometry/text-fit';
+import { estimateWidth } from '../picture/geometry/text-fit';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';
 import { silencePercent } from './membership-entry';
 import { CELL_SHAPES } from './membership-text';

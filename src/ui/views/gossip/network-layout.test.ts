@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
+import { isBoxInside } from '../picture/geometry/label-placement';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
-import { isBoxInside } from '../ring/geometry/label-placement';
 import { layOutGossip } from './network-layout';
 
 it('gives every node a card on its side of a partition, without overlap or clipping', { tags: 'long' }, () => {

@@ -3,10 +3,10 @@
 import type { NodeId } from '../../../base/ids';
 import type { Sides } from '../../../trace/facts/partition';
 import type { Size } from '../../browser/use-size';
+import { layoutNetwork } from '../network/layout/network-layout';
+import { type Box, centreOf, distanceToBox } from '../picture/geometry/label-placement';
+import { distance, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, FONT, type PictureLayout, pathThrough, rightOf } from '../picture/picture-layout';
-import { type Box, centreOf, distanceToBox } from '../ring/geometry/label-placement';
-import { distance, interpolatePoint, type Point } from '../ring/geometry/ring-geometry';
-import { layoutNetwork } from '../ring/layout/network-layout';
 
 /** In a larger cluster, a card has only the entry of the node in question. */
 export const MAX_TABLE_COLUMNS = 6;

@@ -6,9 +6,9 @@ import { truncateMiddle } from '../../../base/text/truncate';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
+import { boxAround, centreOf, insetBox, labelPlacer } from '../picture/geometry/label-placement';
 import { Arrow, inBox, Lines } from '../picture/picture';
 import { estimateWidth, type Fitted, FONT } from '../picture/picture-layout';
-import { boxAround, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';
 import { type Counter, countersOf, type Flight, partOf, type Round, suspectsOf } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 

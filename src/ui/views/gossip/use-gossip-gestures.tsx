@@ -6,16 +6,16 @@ import { useCanAct } from '../../context/page-context';
 import { useAllows, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
+import { NodeContextMenu } from '../network/controls/node-context-menu';
+import { linkAt, type Target } from '../network/controls/ring-targets';
+import { RingTooltip } from '../network/controls/ring-tooltip';
+import { useRingGestures } from '../network/controls/use-ring-gestures';
+import { GestureStroke } from '../network/ring-overlays';
+import { cutDirection, type ShownLink } from '../network/scene/link-lines';
+import { centreOf, distanceToBox } from '../picture/geometry/label-placement';
+import type { Point } from '../picture/geometry/ring-geometry';
 import type { Fitted } from '../picture/picture-layout';
-import { NodeContextMenu } from '../ring/controls/node-context-menu';
-import { linkAt, type Target } from '../ring/controls/ring-targets';
-import { RingTooltip } from '../ring/controls/ring-tooltip';
-import { useRingGestures } from '../ring/controls/use-ring-gestures';
-import { centreOf, distanceToBox } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
-import { GestureStroke } from '../ring/ring-overlays';
-import { cutDirection, type ShownLink } from '../ring/scene/link-lines';
-import { useStableValue } from '../ring/scene/use-stable-value';
+import { useStableValue } from '../picture/use-stable-value';
 import { type GossipLayout, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 
 /** Where a curved link is sampled. */

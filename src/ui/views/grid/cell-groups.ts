@@ -6,9 +6,9 @@ import { nodesOfDatacenter } from '../../../trace/facts/datacenters';
 import type { ClusterView } from '../../../trace/views/views';
 import { useNodes } from '../../context/nodes';
 import { datacenterNames } from '../../selectors/datacenters';
-import type { NodeGroup } from '../ring/geometry/node-groups';
-import { partitionSides } from '../ring/scene/partition-sides';
-import { useStableValue } from '../ring/scene/use-stable-value';
+import { partitionSides } from '../network/scene/partition-sides';
+import type { NodeGroup } from '../picture/geometry/node-groups';
+import { useStableValue } from '../picture/use-stable-value';
 import type { CellGroup } from './grid-layout';
 
 export interface Grouping {

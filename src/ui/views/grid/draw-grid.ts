@@ -1,8 +1,8 @@
 // Draws a grid's cells, headings, arrows and names on a canvas.
 import type { NodeId } from '../../../base/ids';
 import type { ResolvedTheme } from '../common/use-theme';
-import { type Box, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';
-import { clamp } from '../ring/geometry/ring-geometry';
+import { type Box, centreOf, insetBox, labelPlacer } from '../picture/geometry/label-placement';
+import { clamp } from '../picture/geometry/ring-geometry';
 import type { GridLayout } from './grid-layout';
 import type { CellClass, CellTone, GridPicture } from './grid-picture';
 

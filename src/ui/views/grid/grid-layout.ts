@@ -1,8 +1,8 @@
 // Places one square cell for each node, in rows, with a block of rows for each group.
 import type { NodeId } from '../../../base/ids';
 import type { Size } from '../../browser/use-size';
-import type { Box } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
+import type { Box } from '../picture/geometry/label-placement';
+import type { Point } from '../picture/geometry/ring-geometry';
 
 export interface CellGroup {
   /** Undefined if the group has no heading. */

@@ -1,8 +1,8 @@
 // Counts the keys and recent requests in each slice of the heat map.
 import type { Ring } from '../../../lab/settings/ring-queries';
 import type { ClusterView } from '../../../trace/views/views';
-import { angleOf, TURN } from '../ring/geometry/ring-geometry';
-import { type HeatSlice, SLICES } from '../ring/scene/heat';
+import { type HeatSlice, SLICES } from '../network/scene/heat';
+import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 
 /** Caches each key's slice, because hashing thousands of keys per render would block the page. */
 const sliceCaches = new WeakMap<Ring, Map<string, number>>();

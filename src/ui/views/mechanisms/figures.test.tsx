@@ -13,17 +13,17 @@ import { MainDiagram, useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory, mountLesson } from '../../testing/mount-page';
-import { RingRow } from '../hash-ring/ring-row';
-import { WalkFigure } from '../hash-ring/walk-figure';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
 import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
-import { angleOf, pointAtAngle, TURN } from '../ring/geometry/ring-geometry';
+import { angleOf, pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
+import { RingRow } from '../ring/ring-row';
+import { placeOfToken, walkOf } from '../ring/walk/walk';
+import { WalkFigure } from '../ring/walk-figure';
 import { VersionsFigure } from '../versions/versions-figure';
 import { VersionsRow } from '../versions/versions-row';
 import { VersionsView } from '../versions/versions-view';
-import { placeOfToken, walkOf } from '../walk/walk';
 
 // The row and the figure of the hash ring.
 describe('the ring', () => {

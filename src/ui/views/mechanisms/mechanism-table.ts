@@ -11,8 +11,8 @@ interface MechanismParts {
 
 export const MECHANISM_PARTS: Readonly<Record<Mechanism, MechanismParts>> = {
   ring: {
-    Row: prefetchedComponent(async () => (await import('../hash-ring/ring-row')).RingRow),
-    Figure: prefetchedPicture(async () => (await import('../hash-ring/walk-figure')).WalkFigure),
+    Row: prefetchedComponent(async () => (await import('../ring/ring-row')).RingRow),
+    Figure: prefetchedPicture(async () => (await import('../ring/walk-figure')).WalkFigure),
   },
   gossip: {
     Row: prefetchedComponent(async () => (await import('../gossip/gossip-row')).GossipRow),

@@ -6,7 +6,7 @@ import { ErrorBoundary } from '../../components/error-boundary';
 import { IconButton } from '../../components/icon-button';
 import { MainDiagram, OnSlide, useShows } from '../../session/use-screen';
 import { showTab, useUiStore } from '../../state/ui-store';
-import { setRingEnlarged } from '../ring/scene/large-ring';
+import { setRingEnlarged } from '../network/scene/large-ring';
 import { MECHANISM_PARTS } from './mechanism-table';
 
 export function OpenFigure({ mechanism }: { readonly mechanism: Mechanism }) {

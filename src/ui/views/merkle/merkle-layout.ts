@@ -3,9 +3,9 @@
 
 import { sum } from 'd3';
 import type { Size } from '../../browser/use-size';
+import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
+import { clamp, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
-import { type Box, boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
-import { clamp, type Point } from '../ring/geometry/ring-geometry';
 import { bucketsUnder, differsAt, isEmptyAt, levelOf, type TreeScene } from './merkle-scene';
 import { captionOf, treeNodeName } from './merkle-text';
 

@@ -1,7 +1,8 @@
 // The lines of a Merkle tree. The whole tree is always there, faintly, and the paths to the differing buckets light up.
+
+import { centreOf } from '../picture/geometry/label-placement';
+import type { Point } from '../picture/geometry/ring-geometry';
 import { pathThrough } from '../picture/picture-layout';
-import { centreOf } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
 import {
   differsAt,

@@ -5,12 +5,12 @@ import type { MessageId } from '../../../base/ids';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { Button } from '../../components/button';
 import { WholeValue } from '../../components/whole-value';
+import { ValueChip } from '../network/cards/value-chip';
+import { centreOf } from '../picture/geometry/label-placement';
+import { estimateWidth } from '../picture/geometry/text-fit';
 import { NodeBox } from '../picture/node-box';
 import { inBox, Lines, Picture, scaledStyle } from '../picture/picture';
 import { fitLayout } from '../picture/picture-layout';
-import { ValueChip } from '../ring/cards/value-chip';
-import { centreOf } from '../ring/geometry/label-placement';
-import { estimateWidth } from '../ring/geometry/text-fit';
 import {
   type Arrow,
   describeItem,

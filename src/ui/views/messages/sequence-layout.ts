@@ -3,8 +3,8 @@
 
 import { countOf } from '../../../base/text/count-of';
 import { durationText } from '../../format/numbers';
-import { type Box, labelPlacer } from '../ring/geometry/label-placement';
-import { estimateWidth } from '../ring/geometry/text-fit';
+import { type Box, labelPlacer } from '../picture/geometry/label-placement';
+import { estimateWidth } from '../picture/geometry/text-fit';
 import {
   type Arrow,
   type Item,

@@ -7,7 +7,7 @@ import { shortKey } from '../../../trace/text/short-value';
 import { listedLabel } from '../../../trace/text/version-names';
 import type { FactView, VersionNode } from '../../../trace/views/views';
 import { versionColourIndex } from '../../format/version-colours';
-import { plainText } from '../ring/scene/value-chips';
+import { plainText } from '../network/scene/value-chips';
 import { type QuotedValue, quoteOf } from './sequence';
 
 const MAX_KEY_CHARACTERS = 14;

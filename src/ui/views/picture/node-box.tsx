@@ -1,6 +1,6 @@
 // A node outside the Overview, with the look of its card or tile there.
 import type { HTMLAttributes, ReactNode } from 'react';
-import { CARD_LOOKS, CARD_NAME, CARD_SHAPE, TILE_SHAPE } from '../ring/cards/card-text';
+import { CARD_LOOKS, CARD_NAME, CARD_SHAPE, TILE_SHAPE } from './card-text';
 
 interface NodeBoxProps extends HTMLAttributes<HTMLDivElement> {
   readonly node: string;

@@ -1,9 +1,9 @@
 // What the views' layouts share. A layout is a pure function from a view's data and its room to boxes and lines. Its
 // lengths are in units that `Picture` scales: one unit is one px in a laptop's window.
 import type { Size } from '../../browser/use-size';
-import type { Box } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
-import { estimateWidth } from '../ring/geometry/text-fit';
+import type { Box } from './geometry/label-placement';
+import type { Point } from './geometry/ring-geometry';
+import { estimateWidth } from './geometry/text-fit';
 
 /** The font sizes of values and names, and of all other text. */
 export const FONT = { large: 18, small: 14 } as const;

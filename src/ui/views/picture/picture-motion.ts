@@ -3,7 +3,7 @@
 import { type RefObject, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { frameClock } from '../../browser/frame-clock';
 import { OnSlide } from '../../session/use-screen';
-import type { Point } from '../ring/geometry/ring-geometry';
+import type { Point } from './geometry/ring-geometry';
 
 export const MOVE_MS = 700;
 /** The delay between two boxes that move in turn. */

@@ -12,8 +12,8 @@ import {
 import type { Size } from '../../browser/use-size';
 import { MainDiagram, OnSlide } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
-import type { Box } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
+import type { Box } from './geometry/label-placement';
+import type { Point } from './geometry/ring-geometry';
 import {
   type Fitted,
   FONT,

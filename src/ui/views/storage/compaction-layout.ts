@@ -1,8 +1,8 @@
 // Lays out a compaction: its inputs side by side, above one card into which their entries move in key order.
 import type { Size } from '../../browser/use-size';
+import type { Box } from '../picture/geometry/label-placement';
+import { clamp } from '../picture/geometry/ring-geometry';
 import { bottomOf, type PictureLayout } from '../picture/picture-layout';
-import type { Box } from '../ring/geometry/label-placement';
-import { clamp } from '../ring/geometry/ring-geometry';
 import type { MergedKey } from './compaction-excerpt';
 
 export interface CompactionLayout extends PictureLayout {

@@ -4,9 +4,9 @@ import type { DiagramPart } from '../../../course/parts';
 import type { ReadStep } from '../../../trace/headlines/read-steps';
 import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
 import type { Size } from '../../browser/use-size';
+import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
+import { clamp, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, estimateWidth, FONT, type PictureLayout, rightOf } from '../picture/picture-layout';
-import { type Box, boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
-import { clamp, interpolatePoint, type Point } from '../ring/geometry/ring-geometry';
 import { type Card, entriesOf, type Level, type StoragePicture, type TableCard } from './storage-picture';
 
 /** A table's Bloom filter is a card of its own, because the engine keeps it in memory. */

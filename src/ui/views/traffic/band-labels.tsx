@@ -5,7 +5,7 @@ import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
 import { useShows } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
-import { estimateWidth } from '../ring/geometry/text-fit';
+import { estimateWidth } from '../picture/geometry/text-fit';
 import type { Band, PlotScene } from './plot-scene';
 
 interface BandLabelsProps {

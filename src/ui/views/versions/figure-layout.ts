@@ -3,9 +3,9 @@
 import { sum } from 'd3';
 import type { VersionNode } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
+import { type Box, centreOf } from '../picture/geometry/label-placement';
+import type { Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, type PictureLayout } from '../picture/picture-layout';
-import { type Box, centreOf } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
 import { FIELD_LINES } from './graph-layout';
 import { layoutVersionsThatFit, type ShownGraph, tileVersions } from './version-layout';
 

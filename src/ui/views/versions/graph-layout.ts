@@ -2,9 +2,9 @@
 
 import type { VersionNode } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
+import type { Box } from '../picture/geometry/label-placement';
+import { clamp, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
-import type { Box } from '../ring/geometry/label-placement';
-import { clamp, type Point } from '../ring/geometry/ring-geometry';
 import { layoutVersionsThatFit, MAX_VERSIONS, type ShownGraph, tileVersions } from './version-layout';
 
 export interface GraphRequest {

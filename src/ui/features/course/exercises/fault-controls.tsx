@@ -8,8 +8,8 @@ import { useCanAct } from '../../../context/page-context';
 import { useAllows } from '../../../session/use-screen';
 import { useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
-import { NodeMenuItems } from '../../../views/ring/cards/node-menu-items';
-import { RedoButton, UndoButton } from '../../../views/ring/controls/undo-buttons';
+import { NodeMenuItems } from '../../../views/network/cards/node-menu-items';
+import { RedoButton, UndoButton } from '../../../views/network/controls/undo-buttons';
 
 /** In a small window, the buttons keep to one row, because a second would take the diagram's room. */
 const MAX_NODES_WITH_ARROWS = 6;

@@ -8,14 +8,14 @@ import type { RequestView } from '../../../../trace/views/views';
 import { type Size, useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { verdictOf } from '../../../selectors/request-summary';
+import { layOutFigure } from '../../../views/network/layout/figure-layout';
+import { RingFigure } from '../../../views/network/ring-figure';
+import { NODE_LOOKS } from '../../../views/picture/geometry/label';
+import { boxAround, boxesAlong } from '../../../views/picture/geometry/label-placement';
+import { linkSegment } from '../../../views/picture/geometry/message-paths';
+import { interpolatePoint, pointAtAngle, TURN } from '../../../views/picture/geometry/ring-geometry';
+import { LabelMarks } from '../../../views/picture/label-marks';
 import { Arrow } from '../../../views/picture/picture';
-import { NODE_LOOKS } from '../../../views/ring/geometry/label';
-import { boxAround, boxesAlong } from '../../../views/ring/geometry/label-placement';
-import { linkSegment } from '../../../views/ring/geometry/message-paths';
-import { interpolatePoint, pointAtAngle, TURN } from '../../../views/ring/geometry/ring-geometry';
-import { LabelMarks } from '../../../views/ring/labels/label-marks';
-import { layOutFigure } from '../../../views/ring/layout/figure-layout';
-import { RingFigure } from '../../../views/ring/ring-figure';
 
 interface SystemRequestProps {
   readonly opened: NodeId;

@@ -2,11 +2,11 @@
 import { sorted } from '../../../../course/problems/answers';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { nodeColour } from '../../../format/node-colours';
-import { colouredLook, NODE_LOOKS } from '../../../views/ring/geometry/label';
-import { boxAround } from '../../../views/ring/geometry/label-placement';
-import { TURN } from '../../../views/ring/geometry/ring-geometry';
-import { ordinal } from '../../../views/ring/geometry/token-text';
-import { layOutFigure } from '../../../views/ring/layout/figure-layout';
+import { layOutFigure } from '../../../views/network/layout/figure-layout';
+import { colouredLook, NODE_LOOKS } from '../../../views/picture/geometry/label';
+import { boxAround } from '../../../views/picture/geometry/label-placement';
+import { TURN } from '../../../views/picture/geometry/ring-geometry';
+import { ordinal } from '../../../views/picture/geometry/token-text';
 
 export const RING = { width: 690, height: 584, centre: { x: 345, y: 292 }, outer: 216, inner: 204 };
 export const FONT_PX = 21;

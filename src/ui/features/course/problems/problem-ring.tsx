@@ -2,10 +2,10 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { figureText, walkText } from '../../../../course/problems/figure-text';
 import type { RingFigure as Givens } from '../../../../course/problems/problem';
+import { RingFigure } from '../../../views/network/ring-figure';
+import { pointAtAngle } from '../../../views/picture/geometry/ring-geometry';
+import { CENTRED } from '../../../views/picture/geometry/text-fit';
 import { pathThrough } from '../../../views/picture/picture-layout';
-import { pointAtAngle } from '../../../views/ring/geometry/ring-geometry';
-import { CENTRED } from '../../../views/ring/geometry/text-fit';
-import { RingFigure } from '../../../views/ring/ring-figure';
 import { FONT_PX, layOutProblemRing, RING } from './problem-ring-layout';
 
 interface ProblemRingProps {

@@ -4,9 +4,9 @@ import { clockwiseFrom } from '../../../../course/problems/clusters';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { type PlacedReplica, replicaPlacement } from '../../../../course/problems/replica-placement';
 import { useLab, useView } from '../../../context/lab-context';
-import { arcPath } from '../../../views/ring/geometry/band-path';
-import { pointAtAngle, TURN } from '../../../views/ring/geometry/ring-geometry';
-import { CENTRED, UNTRANSLATED } from '../../../views/ring/geometry/text-fit';
+import { arcPath } from '../../../views/picture/geometry/band-path';
+import { pointAtAngle, TURN } from '../../../views/picture/geometry/ring-geometry';
+import { CENTRED, UNTRANSLATED } from '../../../views/picture/geometry/text-fit';
 import { ProblemRing } from './problem-ring';
 import { numberScale, RING } from './problem-ring-layout';
 

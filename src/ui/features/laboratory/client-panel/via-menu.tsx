@@ -12,7 +12,7 @@ import { datacenterNames } from '../../../selectors/datacenters';
 import { formOf, useActiveClientForm } from '../../../state/clients';
 import { plugClient, plugOf, viaRegion } from '../../../state/plugs';
 import { useUiStore } from '../../../state/ui-store';
-import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { partitionSides } from '../../../views/network/scene/partition-sides';
 
 /** Names where the active client's requests go, as in `via n3`, `via auto` or `in eu`. */
 export function useViaText(): string {

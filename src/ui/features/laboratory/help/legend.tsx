@@ -5,9 +5,9 @@ import { Heading } from '../../../components/heading';
 import { beginDrawing } from '../../../views/common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../../views/common/message-styles';
 import { useTheme } from '../../../views/common/use-theme';
-import type { CardContent, LabelledValue } from '../../../views/ring/cards/card-content';
-import { NodeCard } from '../../../views/ring/cards/node-card';
-import { plainText } from '../../../views/ring/scene/value-chips';
+import type { CardContent, LabelledValue } from '../../../views/network/cards/card-content';
+import { NodeCard } from '../../../views/network/cards/node-card';
+import { plainText } from '../../../views/network/scene/value-chips';
 
 const BOX = { x: 0, y: 0, width: 164, height: 60 };
 

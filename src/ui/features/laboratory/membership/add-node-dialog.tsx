@@ -15,8 +15,8 @@ import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { describeKeyMovement, describeKeysCopied, nextNodeName } from '../../../selectors/ring-change-summary';
 import { useAllows } from '../../../session/use-screen';
-import { listStoredKeys } from '../../../views/ring/scene/keys-held';
-import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { listStoredKeys } from '../../../views/network/scene/keys-held';
+import { partitionSides } from '../../../views/network/scene/partition-sides';
 
 interface AddNodeDialogProps {
   readonly replaces: NodeId | undefined;

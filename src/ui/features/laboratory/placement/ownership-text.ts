@@ -4,7 +4,7 @@ import type { Ownership } from '../../../../analysis/placement/ownership';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import type { Ring } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
-import { tokenLabel } from '../../../views/ring/geometry/token-text';
+import { tokenLabel } from '../../../views/picture/geometry/token-text';
 
 /** Explains how the replicas were chosen. `token` is the key's hash, or undefined to explain a whole range. */
 export function explainOwnership(

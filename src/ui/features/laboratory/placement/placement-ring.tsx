@@ -4,8 +4,8 @@
 import type { PlacedKey, PlacementStats } from '../../../../analysis/placement/compare-placements';
 import type { NodeId } from '../../../../base/ids';
 import { nodeColour } from '../../../format/node-colours';
-import { RingBand } from '../../../views/ring/band/ring-band';
-import { angleOf, pointAtAngle, type RingLayout, rangeArcs } from '../../../views/ring/geometry/ring-geometry';
+import { RingBand } from '../../../views/network/band/ring-band';
+import { angleOf, pointAtAngle, type RingLayout, rangeArcs } from '../../../views/picture/geometry/ring-geometry';
 
 const SIDE = 240;
 const CENTRE = { x: SIDE / 2, y: SIDE / 2 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { boxesOverlap, isBoxInside } from '../../../views/ring/geometry/label-placement';
+import { boxesOverlap, isBoxInside } from '../../../views/picture/geometry/label-placement';
 import { placeBeside } from './card-placement';
 
 const ROOM = { x: 20, y: 50, width: 700, height: 500 };

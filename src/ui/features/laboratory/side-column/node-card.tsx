@@ -20,10 +20,10 @@ import {
   ringRole,
 } from '../../../selectors/node-conditions';
 import { useUiStore } from '../../../state/ui-store';
-import { WholeValues } from '../../../views/ring/cards/card-chips';
-import { nodeStatus } from '../../../views/ring/scene/node-status';
-import { useRingModel } from '../../../views/ring/scene/use-ring-model';
-import { utilisationOf } from '../../../views/ring/scene/utilisation';
+import { WholeValues } from '../../../views/network/cards/card-chips';
+import { nodeStatus } from '../../../views/network/scene/node-status';
+import { useRingModel } from '../../../views/network/scene/use-ring-model';
+import { utilisationOf } from '../../../views/network/scene/utilisation';
 import { DetailCard, WrappedText } from './detail-card';
 
 const MAX_HINTS = 8;

@@ -18,7 +18,7 @@ import { selectKeyAndFillForm } from '../../../state/clients';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '../../../state/runs';
 import { useTeaching } from '../../../state/teaching';
 import { useUiStore } from '../../../state/ui-store';
-import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { partitionSides } from '../../../views/network/scene/partition-sides';
 import { type LiveClass, useClass } from './class-store';
 import { emptyCartOncePerRoom } from './saved-class';
 

@@ -1,8 +1,8 @@
 // Finds overlap and clipping in a layout, for tests on random states.
 import type { RandomStream } from '../../../../base/random';
 import type { Size } from '../../../browser/use-size';
-import { type Box, boxesOverlap, insetBox, isBoxInside } from '../../ring/geometry/label-placement';
-import type { Point } from '../../ring/geometry/ring-geometry';
+import { type Box, boxesOverlap, insetBox, isBoxInside } from '../geometry/label-placement';
+import type { Point } from '../geometry/ring-geometry';
 
 const ROUNDING = 0.6;
 

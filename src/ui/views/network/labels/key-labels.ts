@@ -1,0 +1,36 @@
+// The label that names the selected key beside its dot on the hash ring.
+
+import type { Label } from '../../picture/geometry/label';
+import { alongBand, around } from '../../picture/geometry/label-placement';
+import { pointAtAngle } from '../../picture/geometry/ring-geometry';
+import { keyNames, ringFontPx } from '../scene/selected-key';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+
+export interface KeyLabelContext {
+  readonly frame: RingFrame;
+  readonly scene: Pick<RingScene, 'selectedKey'>;
+  /** `compared` is a lesson that shows several rings. */
+  readonly setting: 'laboratory' | 'lesson' | 'compared';
+  /** The keys from which a shortened name must differ. */
+  readonly keys: () => Iterable<string>;
+}
+
+const QUIET = { fill: 'var(--ink-2)', weight: 400 };
+
+export function keyLabels(context: KeyLabelContext): Label[] {
+  const { frame, scene, setting } = context;
+  const key = scene.selectedKey;
+  if (key?.marks === undefined || !key.isNamed) return [];
+
+  const names = keyNames(key.name, context.keys);
+  const { tokenRange, slotOf } = frame.ring;
+  const hasHash = (setting !== 'laboratory' || tokenRange !== undefined || slotOf !== undefined) && key.token !== '';
+  const forms = [
+    ...names.map((text) => [{ text }, { text: key.token, ...QUIET }]).filter(() => hasHash),
+    ...names.map((text) => [{ text }]),
+  ];
+  const onBand = alongBand(frame.layout, key.marks.angle);
+  const zones = [...onBand, around(pointAtAngle(frame.layout.centre, frame.layout.outer + 30, key.marks.angle))];
+  return [{ part: 'key', fontPx: ringFontPx(frame), forms, zones }];
+}

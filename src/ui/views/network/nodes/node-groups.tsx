@@ -1,0 +1,76 @@
+// Draws what lies behind groups of nodes: a panel for each side or datacenter, a partition's gaps, and quorums.
+import { memo } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { type Box, centreOf, insetBox } from '../../picture/geometry/label-placement';
+import type { Gap } from '../../picture/geometry/message-paths';
+import type { Panel } from '../layout/network-layout';
+import type { Quorum } from '../scene/participants';
+
+interface GroupPanelsProps {
+  readonly panels: readonly Panel[];
+  /** Empty unless the panels are the sides of a partition. */
+  readonly gaps: readonly Gap[];
+}
+
+export const GroupPanels = memo(function GroupPanels({ panels, gaps }: GroupPanelsProps) {
+  const isPartition = gaps.length > 0;
+  return (
+    <g pointerEvents="none">
+      {panels.map(({ group, box, region }) => (
+        <rect
+          key={group.name}
+          {...box}
+          {...(isPartition
+            ? { 'data-region': group.name }
+            : { 'data-datacenter': group.name, 'data-part': 'datacenter' })}
+          rx="14"
+          fill="var(--group)"
+          stroke={region && 'var(--line-strong)'}
+          className="forced-colors:stroke-line"
+        />
+      ))}
+      {gaps.map(({ a, b }) => (
+        <path
+          key={`${a.x} ${a.y}`}
+          d={`M${a.x} ${a.y}L${b.x} ${b.y}`}
+          stroke="var(--bad)"
+          strokeWidth="2.4"
+          strokeDasharray="7 5"
+        />
+      ))}
+    </g>
+  );
+});
+
+export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--ink-2)' };
+/** In em. The read quorum's outline is narrower, so that both show where they overlap. */
+const QUORUM_MARGINS = { write: 1, read: 0.55 };
+
+interface QuorumOutlinesProps {
+  readonly quorums: readonly Quorum[];
+  readonly boxes: ReadonlyMap<NodeId, Box>;
+  readonly fontPx: number;
+}
+
+/** Surrounds each quorum's nodes with one translucent shape. */
+export function QuorumOutlines({ quorums, boxes, fontPx }: QuorumOutlinesProps) {
+  return quorums.map(({ op, nodes }) => {
+    const margin = QUORUM_MARGINS[op] * fontPx;
+    const members = [...boxes].filter(([node]) => nodes.includes(node));
+    const centres = members.map(([, box]) => centreOf(box));
+
+    return (
+      <g key={op} data-quorum={op} fill={QUORUM_COLOURS[op]} opacity="0.24" pointerEvents="none">
+        <path
+          d={`M${centres.map(({ x, y }) => `${x} ${y}`).join('L')}Z`}
+          stroke={QUORUM_COLOURS[op]}
+          strokeWidth={2 * fontPx + 2 * margin}
+          strokeLinejoin="round"
+        />
+        {members.map(([node, box]) => (
+          <rect key={node} {...insetBox(box, -margin, -margin)} rx={0.75 * fontPx + margin} />
+        ))}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,15 @@
+// Names the sides of a network partition.
+
+import type { NodeId } from '../../../../base/ids';
+import { sidesOf } from '../../../../trace/facts/partition';
+import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeGroup } from '../../picture/geometry/node-groups';
+
+/** Returns the sides in the order of their first nodes, or none if the cuts leave the cluster connected. */
+export function partitionSides(nodes: readonly NodeId[], view: ClusterView): readonly NodeGroup[] {
+  const sides = sidesOf(nodes, view);
+  return sides.map((side, i) => {
+    const shortName = sides.length > 26 ? String(i + 1) : String.fromCharCode(65 + i);
+    return { name: `Side ${shortName}`, shortName, nodes: side };
+  });
+}

@@ -1,0 +1,47 @@
+// Paints placed labels into an SVG.
+import { LINE_EM, type PlacedLabel } from './geometry/label';
+import { boxAround, centreOf } from './geometry/label-placement';
+import { linkSegment } from './geometry/message-paths';
+import { CENTRED, UNTRANSLATED } from './geometry/text-fit';
+
+export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
+  return labels.map(({ lines, box, fontPx, frame, subject, title, part, data }) => {
+    const { x, y } = centreOf(box);
+    const heightOf = (count: number) =>
+      lines.slice(0, count).reduce((sum, { em = 1 }) => sum + em * LINE_EM * fontPx, 0);
+    const top = y - heightOf(lines.length) / 2;
+    const edge = subject && linkSegment(box, boxAround(subject, 0, 0), 0)?.a;
+
+    return (
+      <g key={`${box.x} ${box.y}`} data-part={part} {...data} {...CENTRED}>
+        {title && <title>{title}</title>}
+        {edge && (
+          <path d={`M${edge.x} ${edge.y}L${subject.x} ${subject.y}`} stroke={frame?.stroke ?? 'var(--field-line)'} />
+        )}
+        {frame && (
+          <rect
+            {...box}
+            rx={frame.isRound ? box.height / 2 : 0.4 * fontPx}
+            fill={frame.fill}
+            stroke={frame.stroke}
+            strokeWidth={0.13 * fontPx}
+            strokeDasharray={frame.isDashed ? '4 3' : undefined}
+          />
+        )}
+        {lines.map(({ text, isProse, fill = 'var(--ink)', weight = 600, em = 1 }, i) => (
+          <text
+            key={text}
+            {...(!isProse && UNTRANSLATED)}
+            x={x}
+            y={top + (heightOf(i) + heightOf(i + 1)) / 2}
+            fill={fill}
+            fontWeight={weight}
+            fontSize={em * fontPx}
+          >
+            {text}
+          </text>
+        ))}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,180 @@
+// Draws the whole hash ring, for the Overview's figure and the enlarged ring. It shows the walk from the selected key, or
+// from the place that the user points at. Pointing at a bead marks its node's tokens and ranges.
+import { type MouseEvent, useEffect, useMemo, useState } from 'react';
+import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
+import { useUiStore } from '../../state/ui-store';
+import type { FigureRoom } from '../common/figure-frame';
+import { endProbe, type Probe, usePointedNode, useProbe } from '../common/pointed-node';
+import { arcPath } from '../picture/geometry/band-path';
+import { insetBox } from '../picture/geometry/label-placement';
+import { pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
+import { CENTRED } from '../picture/geometry/text-fit';
+import { type PlacementModel, startProbe } from './use-placement';
+import { type KnownKey, layOutBeads, type WalkModel } from './walk/bead-ring';
+import { ticksBeside } from './walk/beads';
+import { ringTargetAt } from './walk/ring-target';
+import { walkOf } from './walk/walk';
+import { type WalkLayout, withLabels } from './walk/walk-layout';
+import { WalkMarks } from './walk-marks';
+
+/** How far labels may reach into the frame's padding, in units of the font size. */
+const OVERHANG_EM = { x: 0.9, y: 0.4 };
+/** How far a tick reaches to each side of the ring, in px. */
+const TICK_PX = { plain: 3.5, marked: 8 };
+const HALO_PX = 2;
+const MIN_RADIUS_FOR_TEXT_EM = 6.5;
+
+/** A key's dot, relative to that of the walk's key. */
+const DOT_SCALE = { named: 0.62, unnamed: 0.3 };
+const NO_KEYS: readonly KnownKey[] = [];
+
+interface WalkRingProps extends FigureRoom {
+  readonly model: PlacementModel;
+  /** Each gets a dot. */
+  readonly keys?: readonly KnownKey[];
+  readonly onKey?: (key: string) => void;
+}
+
+export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }: WalkRingProps) {
+  const { ring, showsOwners, placement, canProbe } = model;
+  const selected = useUiStore((ui) => ui.selectedNode);
+  const pointedInNetwork = usePointedNode(({ node }) => node);
+  const [pointed, setPointed] = useState<NodeId>();
+  const [isOnKey, setOnKey] = useState(false);
+  const marked = showsOwners ? (pointed ?? pointedInNetwork ?? selected) : undefined;
+  const probe = useProbe((state) => (canProbe ? state.probe : undefined));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a probe's replicas belong to one ring
+  useEffect(() => endProbe, [ring, canProbe]);
+
+  const atRest = useMemo(() => {
+    const otherKeys = keys.filter(({ key }) => key !== model.placement?.key);
+    return drawingOf({ ...model, otherKeys }, { width, height, fontPx });
+  }, [model, keys, width, height, fontPx]);
+  const { layout, ticks, plainTicks } = useMemo(
+    () => (probe === undefined ? atRest : drawingOf(probed(model, probe, keys), { width, height, fontPx })),
+    [atRest, probe, model, keys, width, height, fontPx],
+  );
+  const { centre, radius, beads, halfWidth, zero, keyRadius, drawnAngle } = layout;
+
+  // The marks move with the probe, so the pointer is compared with their places at rest.
+  const targetOf = ({ clientX, clientY, currentTarget }: MouseEvent) => {
+    const { x, y } = currentTarget.getBoundingClientRect();
+    return ringTargetAt(atRest.layout, keys, { x: clientX - x, y: clientY - y });
+  };
+  const point = ({ node, key, place }: ReturnType<typeof targetOf>) => {
+    setPointed(node);
+    setOnKey(key !== undefined);
+    if (canProbe && place !== undefined) startProbe(model, place, key?.name);
+    else if (probe !== undefined) endProbe();
+  };
+  const click = (event: MouseEvent) => {
+    const { key } = targetOf(event);
+    if (key === undefined) return;
+
+    endProbe();
+    onKey?.(key.key);
+  };
+
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard chooses a key in the network's title
+    <svg
+      aria-hidden
+      {...{ width, height }}
+      data-selected-key={placement?.name}
+      className={`block shrink-0 touch-pinch-zoom overflow-visible select-none ${isOnKey ? 'cursor-pointer' : 'cursor-default'}`}
+      onPointerMove={(event) => point(targetOf(event))}
+      onPointerLeave={() => point({})}
+      onClick={click}
+    >
+      {marked !== undefined && !model.hasOnlyWalk && (
+        <path
+          data-ranges-of={marked}
+          d={rangesPath(marked, [...beads, ...ticks], radius)}
+          transform={`translate(${centre.x} ${centre.y})`}
+          fill="none"
+          stroke="var(--ink)"
+          strokeOpacity="0.18"
+          strokeWidth={2 * halfWidth + 2 * HALO_PX}
+        />
+      )}
+      <circle cx={centre.x} cy={centre.y} r={radius} fill="none" stroke="var(--line-strong)" strokeWidth="2" />
+      {zero !== undefined && (
+        <path
+          data-part="wrap"
+          d={ticksPath(layout, [{ angle: 0 }], halfWidth)}
+          stroke="var(--ink-2)"
+          strokeWidth="1.5"
+        />
+      )}
+      <WalkMarks layout={layout}>
+        <path data-part="token" d={plainTicks} stroke="var(--field-line)" />
+        {layout.model.otherKeys?.map((other) => {
+          const { x, y } = pointAtAngle(centre, radius, drawnAngle(other));
+          const r = keyRadius * DOT_SCALE[other.name === undefined ? 'unnamed' : 'named'];
+          return <circle key={other.key} data-key={other.key} cx={x} cy={y} r={r} fill="var(--ink-2)" />;
+        })}
+      </WalkMarks>
+      {(placement ?? probe ?? keys[0]) === undefined && radius >= MIN_RADIUS_FOR_TEXT_EM * fontPx && (
+        <text {...centre} {...CENTRED} fontSize={fontPx} fill="var(--ink-2)">
+          {countOf(ring.tokens.length, model.noun)}
+        </text>
+      )}
+      {marked !== undefined && (
+        <g data-tokens-of={marked} fill="none" stroke="var(--ink)" strokeWidth="2.5" pointerEvents="none">
+          <path d={ticksPath(layout, ownedBy(marked, ticks), TICK_PX.marked)} />
+          {ownedBy(marked, beads).map(({ token, label: { box } }) => (
+            <rect key={token} {...insetBox(box, -HALO_PX, -HALO_PX)} rx={box.height / 2 + HALO_PX} />
+          ))}
+        </g>
+      )}
+    </svg>
+  );
+}
+
+function drawingOf(model: WalkModel, { width, height, fontPx }: FigureRoom) {
+  const bounds = insetBox({ x: 0, y: 0, width, height }, -OVERHANG_EM.x * fontPx, -OVERHANG_EM.y * fontPx);
+  const layout = withLabels(layOutBeads(model, { bounds, fontPx }));
+  const ticks = model.hasOnlyWalk ? [] : ticksBeside(model.ring.tokens, layout);
+  return { layout, ticks, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
+}
+
+/** A probe has no coordinator, so no node is cut off from it. */
+function probed(model: PlacementModel, probe: Probe, keys: readonly KnownKey[]): WalkModel {
+  const { ring, isPerDatacenter } = model;
+  const { replicas, name, start } = probe;
+  return {
+    ...model,
+    walk: walkOf(ring, probe, { replicas, fallbacks: [], isPerDatacenter }),
+    keyNames: name === undefined ? ['a key here', 'key'] : [`hash(${name})`, name],
+    otherKeys: keys.filter((key) => key.start !== start),
+    cutOff: [],
+  };
+}
+
+/** A node's ranges, each from the previous token's mark to its own. */
+function rangesPath(
+  owner: NodeId,
+  marks: readonly { readonly node: NodeId; readonly angle: number }[],
+  radius: number,
+) {
+  const sorted = marks.map(({ node, angle }) => ({ node, end: (angle + TURN) % TURN })).sort((a, b) => a.end - b.end);
+  const ranges = sorted.map((mark, i) => ({ ...mark, start: (sorted.at(i - 1)?.end ?? 0) - (i === 0 ? TURN : 0) }));
+  return ownedBy(owner, ranges)
+    .map((range) => arcPath(radius, range))
+    .join('');
+}
+
+const ownedBy = <Mark extends { readonly node: NodeId }>(owner: NodeId, marks: readonly Mark[]) =>
+  marks.filter(({ node }) => node === owner);
+
+/** Ticks that are closer than this, in px, are drawn as one. */
+const MIN_TICK_GAP_PX = 2;
+
+function ticksPath({ centre, radius }: WalkLayout, ticks: readonly { readonly angle: number }[], reach: number) {
+  const step = MIN_TICK_GAP_PX / radius;
+  return [...new Set(ticks.map(({ angle }) => Math.round(angle / step) * step))]
+    .map((angle) => [radius - reach, radius + reach].map((each) => pointAtAngle(centre, each, angle)))
+    .map((ends) => `M${ends.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`)
+    .join('');
+}

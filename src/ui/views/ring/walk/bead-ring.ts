@@ -1,0 +1,151 @@
+// Fits the hash ring into its room, and gives each bead its box and its look.
+import type { NodeId } from '../../../../base/ids';
+import { truncateMiddle } from '../../../../base/text/truncate';
+import type { Ring } from '../../../../lab/settings/ring-queries';
+import { NODE_LOOKS, type NodeLook, type PlacedLabel } from '../../picture/geometry/label';
+import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
+import { type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
+import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
+import { type Bead, type BeadSpacing, type Beads, magnifyBeads, spreadAllBeads } from './beads';
+import type { Place, Walk } from './walk';
+
+export interface KnownKey extends Place {
+  readonly key: string;
+  /** Its short name. Without one, it is only a dot. */
+  readonly name: string | undefined;
+}
+
+/** What the drawing shows. It has nothing that a lesson hides. */
+export interface WalkModel {
+  readonly ring: Ring;
+  /** Undefined without a key. It has no steps while the replicas are secret. */
+  readonly walk: Walk | undefined;
+  /** The texts that can name the key, longest first. */
+  readonly keyNames: readonly string[];
+  /** The keys besides the walk's own. The first get their names placed first. */
+  readonly otherKeys?: readonly KnownKey[];
+  readonly down: readonly NodeId[];
+  /** The running nodes that the key's coordinator or fallbacks cannot reach. */
+  readonly cutOff?: readonly NodeId[];
+  /** Whether the tokens that are not on the walk are left out. */
+  readonly hasOnlyWalk?: boolean;
+  /** The name of the place at the top, where the hashes wrap around. */
+  readonly zero?: string | undefined;
+}
+
+export interface WalkRoom {
+  /** Everything stays inside it. */
+  readonly bounds: Box;
+  readonly fontPx: number;
+}
+
+export interface RingOfBeads extends Omit<Beads, 'beads'> {
+  readonly model: WalkModel;
+  readonly room: WalkRoom;
+  readonly centre: Point;
+  readonly radius: number;
+  /** The size of the names. */
+  readonly fontPx: number;
+  /** How far the beads, or their lens, reach to each side of the ring. */
+  readonly halfWidth: number;
+  /** Undefined if the lens covers that place. */
+  readonly zero: string | undefined;
+  readonly keyRadius: number;
+  readonly spacing: BeadSpacing;
+  readonly beads: readonly (Bead & { readonly label: PlacedLabel })[];
+}
+
+const MAX_NAMED_TOKENS = 40;
+/** Named beads take at most this share of the ring if a smaller font allows it, so that uneven ranges still show. */
+const COMFORTABLE_SHARE = 0.88;
+/** Beyond the whole ring, the gaps between the beads shrink, which is better than losing their names. */
+const CROWDED_SHARE = 1.12;
+const MAX_NAME_CHARACTERS = { roomy: 8, low: 5 };
+/** The font is chosen for a lens of this many beads, and not for the key's own, so that every key has the same ring. */
+const LENS_BEADS = 17;
+/** In units of the font size. */
+const EM = { bead: 1.85, padding: 0.5, gap: 0.9, key: 0.52, maxRadius: 13 };
+/** The room outside the beads for the lens and the ordinals. A low ring has only `low` above and below. */
+const MARGIN = { xEm: 2.4, yEm: 1.1, yPx: 7, lowPx: 4 };
+const LOW_RING_PX = 150;
+const LENS_PADDING_PX = 3;
+
+export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
+  const { tokens } = model.ring;
+  const largestPx = Math.max(LABEL_FONT_PX, Math.floor(room.fontPx));
+  const sizes = Array.from({ length: largestPx - LABEL_FONT_PX + 1 }, (_, i) => sizeRing(model, room, largestPx - i));
+  const smallest = sizeRing(model, room, LABEL_FONT_PX);
+  const shareOf = (count: number, { spacing }: RingSize) => (count * (spacing.bead + spacing.gap)) / TURN;
+
+  const namesAll = tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE;
+  const count = namesAll ? tokens.length : LENS_BEADS;
+  const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
+  const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);
+
+  const beads = placed.beads
+    .filter(({ step }) => step !== undefined || !model.hasOnlyWalk)
+    .map((bead) => ({ ...bead, label: beadLabel(model, size, bead) }));
+  const halfWidth = size.beadHeight / 2 + (placed.lens ? LENS_PADDING_PX : 0);
+  return { ...size, ...placed, model, room, beads, halfWidth, zero: coversZero(placed) ? undefined : model.zero };
+}
+
+const coversZero = ({ lens }: Beads): boolean => lens !== undefined && (lens.start < 0 || lens.end > TURN);
+
+type RingSize = ReturnType<typeof sizeRing>;
+
+const beadWidth = (name: string, fontPx: number): number =>
+  Math.max(EM.bead * fontPx, estimateWidth(name, fontPx) + EM.padding * fontPx);
+
+function sizeRing({ ring }: WalkModel, { bounds }: WalkRoom, fontPx: number) {
+  const isLow = bounds.height < LOW_RING_PX;
+  const nameOf = (node: NodeId) => truncateMiddle(node, MAX_NAME_CHARACTERS[isLow ? 'low' : 'roomy']);
+  const longest = ring.nodes.reduce((most, node) => (node.length >= most.length ? node : most));
+  const width = beadWidth(nameOf(longest), fontPx);
+  const beadHeight = EM.bead * fontPx;
+  const across = (bounds.width - width) / 2 - MARGIN.xEm * fontPx;
+  const down = (bounds.height - beadHeight) / 2 - (isLow ? MARGIN.lowPx : MARGIN.yEm * fontPx + MARGIN.yPx);
+  const radius = Math.max(0.6 * width, Math.min(across, down, EM.maxRadius * fontPx));
+
+  const angleOfChord = (px: number) => 2 * Math.asin(px / 2 / radius);
+  const spacing = { bead: angleOfChord(width), gap: angleOfChord(EM.gap * fontPx) };
+  return { centre: centreOf(bounds), radius, fontPx, beadHeight, keyRadius: EM.key * fontPx, spacing, nameOf };
+}
+
+const LOOKS = {
+  passive: { ink: 'var(--ink)', frame: { fill: 'var(--panel)', stroke: 'var(--field-line)' } },
+  replica: NODE_LOOKS.acting,
+  fallback: { ink: 'var(--warn)', frame: { fill: 'var(--warn-soft)', stroke: 'var(--warn)' } },
+  skipped: { ink: 'var(--ink-2)', frame: { fill: 'var(--panel)', stroke: 'var(--field-line)', isDashed: true } },
+} as const;
+
+function lookOf({ down, cutOff = [] }: WalkModel, { node, step, more, scale }: Bead): NodeLook {
+  if (more !== undefined) return NODE_LOOKS.plain;
+  if (down.includes(node)) return NODE_LOOKS.down;
+  if (step === undefined) return scale < 1 ? NODE_LOOKS.bystander : LOOKS.passive;
+  return cutOff.includes(node) ? NODE_LOOKS.down : LOOKS[step.kind];
+}
+
+function beadLabel(
+  model: WalkModel,
+  { centre, radius, fontPx, beadHeight, nameOf }: RingSize,
+  bead: Bead,
+): PlacedLabel {
+  const { node, angle, scale, step, more } = bead;
+  const { ink, frame } = lookOf(model, bead);
+  const text = more === undefined ? nameOf(node) : `+${more}`;
+  const rank = more === undefined ? step?.rank : undefined;
+  const width = scale < 1 ? scale * beadHeight : beadWidth(text, fontPx);
+
+  return {
+    lines: scale < 1 ? [] : [{ text, fill: ink, weight: rank === undefined ? 600 : 700 }],
+    box: boxAround(pointAtAngle(centre, radius, angle), width, scale * beadHeight),
+    fontPx,
+    frame: { ...frame, isRound: true },
+    ...(step?.kind !== 'skipped' && { part: step === undefined ? 'token' : 'preference-list' }),
+    data: {
+      ...(more === undefined && { 'data-bead': node }),
+      ...(step && { 'data-step': more === undefined ? step.kind : 'more' }),
+      ...(rank !== undefined && { 'data-rank': rank }),
+    },
+  };
+}
