@@ -52,6 +52,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   },
   'bench:designs': { args: ONE_ROUND, prints: /ten times the duration \/ page: \d/ },
   'bench:grading': { args: ['--students', '1'], prints: /current: 5 results in \d/ },
+  'bench:merge': { args: ONE_ROUND, prints: /search \/ --own: \d/ },
   'bench:opening': { args: ONE_ROUND, prints: /64 workers created, a put answered +\d/ },
   'bench:page': { args: ['--base', '.', '--only', 'start', ...ONE_ROUND], prints: /Start-up.*, current +\d/s },
   'bench:storage': { args: ['1000', '1'], prints: /range scan to raw getAll +\d/ },
