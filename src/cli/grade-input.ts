@@ -26,18 +26,24 @@ export async function readUploads(
   return collectFiles(await Promise.all(paths.map(entryAt)), options);
 }
 
-/**
- * Searches a folder recursively, without following symbolic links to folders. A glob would silently leave out a broken
- * link or an unreadable folder, and with it a student's work.
- */
 async function filesAt(path: string): Promise<readonly string[]> {
   const found = await stat(path).catch(() => undefined);
-  if (!found?.isDirectory()) return [path];
+  return found?.isDirectory() ? (await filesIn(path)).toSorted() : [path];
+}
 
-  const entries = await readdir(path, { recursive: true, withFileTypes: true }).catch((thrown) => {
-    throw new LabError('no-file', `${thrown.path} cannot be read: ${fileErrorReason(thrown, 'folder')}.`);
+/**
+ * Searches a folder recursively. The option `recursive` would follow a symbolic link round a loop. A glob would silently
+ * leave out a broken link or an unreadable folder, and with it a student's work.
+ */
+async function filesIn(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch((thrown) => {
+    throw new LabError('no-file', `${folder} cannot be read: ${fileErrorReason(thrown, 'folder')}.`);
   });
-  return entries.flatMap((entry) => (entry.isDirectory() ? [] : join(entry.parentPath, entry.name))).sort();
+  const paths = entries.map(async (entry) => {
+    const path = join(folder, entry.name);
+    return entry.isDirectory() ? filesIn(path) : [path];
+  });
+  return (await Promise.all(paths)).flat();
 }
 
 /** If `stat` fails, `readBytes` reports the cause. */
