@@ -1,5 +1,4 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { setFlagsFromString } from 'node:v8';
 import tailwindcss from '@tailwindcss/vite';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
@@ -9,10 +8,6 @@ import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { browserBundles, RESETTABLE_STORES } from './scripts/test/browser-plugin.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
 import { TAG_FILTERS } from './scripts/test/stages.mjs';
-
-// Node 20 spends a quarter of a long run optimizing the same functions again, as new kinds of events reach them. With a
-// larger budget it waits longer before it does. The flag applies to all threads, and later versions do not have it.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1500000');
 
 type Sweeps = 'whole' | 'sample';
 
@@ -142,7 +137,6 @@ const componentProject: TestProjectConfiguration = {
   plugins: [browserBundles(), tailwindcss()],
   worker: { format: 'es' },
   oxc: false, // the bundles are already JavaScript, and contain their libraries
-  optimizeDeps: { noDiscovery: true },
   test: {
     name: 'components',
     include: ['src/**/*.test.tsx'],
@@ -155,6 +149,7 @@ const componentProject: TestProjectConfiguration = {
       enabled: true,
       headless: true,
       screenshotFailures: false,
+      locators: { exact: false }, // as in the page tests
       provider: playwright({
         launchOptions: PAGE_BROWSER,
         actionTimeout: COMPONENT_WAIT_MS,

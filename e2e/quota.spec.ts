@@ -97,7 +97,7 @@ test('the engine turns read-only if the quota runs out during a compaction, and 
     return page.evaluate(() => window.engine?.commit());
   };
   // Raise the quota in steps until it runs out during a compaction.
-  for (let isMerging = false; !isMerging && quotaBytes < PLENTY_BYTES / 10; ) {
+  for (let isMerging = false; !isMerging && quotaBytes < PLENTY_BYTES / 10;) {
     const full = await engine.fill({ writes: 20_000, valueBytes: 1_000 });
     expect(full.ended).toEqual({ code: 'disk-quota' });
     isMerging = full.isMerging;

@@ -6,25 +6,20 @@ import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** @type {string} */
-const NODE_RANGE = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node;
+/** `engines` has the form `>=x.0.0`. It is read by hand, because semver is not installed yet. */
+const MIN_NODE_MAJOR = Number.parseInt(
+  JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node.replace('>=', ''),
+  10,
+);
 
-/**
- * Tests a version against NODE_RANGE. Handles only `^x.y.0` and `>=x.y.0`, because semver is not installed yet.
- * @param {string} version
- */
-export function isSupportedNode(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return [...NODE_RANGE.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].some(([, operator, minMajor, minMinor]) =>
-    major === Number(minMajor) ? minor >= Number(minMinor) : operator === '>=' && major > Number(minMajor),
-  );
-}
+/** @param {string} version */
+export const isSupportedNode = (version) => Number.parseInt(version, 10) >= MIN_NODE_MAJOR;
 
 /** Exits with a message if the build and test tools do not support this Node version. */
 export function requireNode() {
   if (isSupportedNode(process.versions.node)) return;
   console.error(
-    `Ringside needs Node.js ${NODE_RANGE}, but this is ${process.versions.node}. Install the LTS version from https://nodejs.org/`,
+    `Ringside needs Node.js ${MIN_NODE_MAJOR} or later, but this is ${process.versions.node}. Install the LTS version from https://nodejs.org/`,
   );
   process.exit(1);
 }

@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     container:
-      image: node:22-bookworm # Ubuntu has Chromium only as a snap
+      image: node:26-bookworm # Ubuntu has Chromium only as a snap
       options: --init --ipc=host
     steps:
       - uses: actions/checkout@v7

@@ -20,9 +20,9 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest, ubuntu-latest]
-        node: ["22", latest]
+        node: ["26", latest]
         exclude:
-          - { os: ubuntu-latest, node: "22" } # CI has it
+          - { os: ubuntu-latest, node: "26" } # CI has it
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -40,7 +40,7 @@ jobs:
       matrix:
         shard: [1/3, 2/3, 3/3]
     container:
-      image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps
+      image: node:26-bookworm # Ubuntu has Chromium and Firefox only as snaps
       options: --init --ipc=host
     env:
       HOME: /root # Firefox does not start as root in another user's home

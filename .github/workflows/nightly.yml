@@ -46,7 +46,7 @@ jobs:
           - { only: "orca", shard: 1/1 }
           - { only: "wine", shard: 1/1 }
     container:
-      image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps
+      image: node:26-bookworm # Ubuntu has Chromium and Firefox only as snaps
       options: --init --ipc=host
     env:
       HOME: /root # Firefox does not start as root in another user's home

@@ -41,7 +41,7 @@ jobs:
           ref: ${{ env.COMMIT }}
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run site
       - uses: actions/upload-artifact@v7
         with:

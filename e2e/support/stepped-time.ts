@@ -149,7 +149,7 @@ function trackPendingWork() {
 
   const whenSettled = async (): Promise<boolean> => {
     const limit = AbortSignal.timeout(MAX_WAIT_MS);
-    for (let quiet = 0; quiet < QUIET_FRAMES && !limit.aborted; ) {
+    for (let quiet = 0; quiet < QUIET_FRAMES && !limit.aborted;) {
       const before = changes;
       await Promise.race([Promise.allSettled([...pending, document.fonts.ready]), eventOf(limit, 'abort')]);
       await new Promise(requestAnimationFrame);

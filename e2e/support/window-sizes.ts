@@ -44,7 +44,7 @@ async function resize(page: Page, size: WindowSize): Promise<void> {
       JSON.stringify([...document.querySelectorAll('section, svg, li')].map((each) => each.getBoundingClientRect()));
 
     let before = '';
-    for (let still = 0; still < STILL_FRAMES; ) {
+    for (let still = 0; still < STILL_FRAMES;) {
       await new Promise(requestAnimationFrame);
       const now = measure();
       still = now === before && innerWidth === width ? still + 1 : 0;

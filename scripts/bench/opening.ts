@@ -51,7 +51,7 @@ async function measureStartup(browser: Browser, address: string): Promise<Marks>
 }
 
 async function waitForIdle(cpuMs: () => Promise<number>): Promise<void> {
-  for (let used = await cpuMs(), share = 1; share > IDLE_CPU_SHARE; ) {
+  for (let used = await cpuMs(), share = 1; share > IDLE_CPU_SHARE;) {
     const begun = performance.now();
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     const now = await cpuMs();

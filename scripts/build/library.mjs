@@ -76,7 +76,7 @@ export async function ensureLibrary() {
     build: {
       ssr: true,
       outDir: lib,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       license: { fileName: 'licenses.md' },
       rolldownOptions: {

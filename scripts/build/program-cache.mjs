@@ -150,6 +150,6 @@ if (isMainModule(import.meta.url)) {
     publicDir: false,
     plugins: [recordSources(join(outDir, SOURCE_LIST))],
     ssr: { noExternal: true },
-    build: { ssr: entry, outDir, target: 'node20', minify: false, rolldownOptions: { output } },
+    build: { ssr: entry, outDir, target: 'node26', minify: false, rolldownOptions: { output } },
   });
 }

@@ -104,8 +104,7 @@ async function runCommand(folder: string, command: string, block: CodeBlock): Pr
   const [program, ...args] = wordsOf(command);
   if (program === undefined) return undefined;
   if (program === 'cat') return readFileSync(join(folder, ...args), 'utf8');
-  // Node 20 and 22 use the spec reporter only in a terminal.
-  if (program === 'node') return runNode(folder, ['--test-reporter=spec', ...args], block);
+  if (program === 'node') return runNode(folder, args, block);
 
   const [, script = '', separator, ...rest] = args;
   if (command.startsWith('npm run ') && SHORT_SUBCOMMANDS.includes(script)) {

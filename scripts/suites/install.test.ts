@@ -9,21 +9,15 @@ import { engines, scripts } from '../../package.json';
 import { packages } from '../../package-lock.json';
 import { isSupportedNode, root } from '../install.mjs';
 
-/**
- * Packages exempt from the engines check. Keyv 6 and its dependency declare Node 22, but only the Keyv adapter's tests
- * load them, and those pass on Node 20.
- */
-const KEYV = /\/(keyv|hookified)$/;
-
 test('every required dependency supports all Node versions listed in package.json’s `engines`', () => {
   const narrower = Object.entries<{ version: string; optional?: boolean; engines?: { node?: string } }>(packages)
-    .filter(([path, entry]) => !entry.optional && !KEYV.test(path) && !subset(engines.node, entry.engines?.node ?? '*'))
+    .filter(([, entry]) => !entry.optional && !subset(engines.node, entry.engines?.node ?? '*'))
     .map(([path]) => path);
   expect(narrower).toEqual([]);
 });
 
 test('the start-up check accepts exactly the Node versions in package.json’s engines', () => {
-  const versions = ['18.20.8', '20.18.3', '20.19.0', '21.7.3', '22.12.0', '22.13.0', '23.11.1', '24.0.0', '25.1.0'];
+  const versions = ['20.19.0', '24.0.0', '25.9.0', '26.0.0', '26.15.1', '27.0.0', '100.0.0'];
   expect(versions.filter(isSupportedNode)).toEqual(versions.filter((version) => satisfies(version, engines.node)));
 });
 

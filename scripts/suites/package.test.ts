@@ -218,7 +218,7 @@ test('the CLI serves a working page', async () => {
     expect(put).toMatchObject({ outcome: 'ok' });
   } finally {
     await browser.close();
-    killProcessGroup(server);
+    killProcessGroup(server.nodeChildProcess);
   }
 });
 
@@ -240,7 +240,7 @@ test('the CLI debugs a function with its imports, and the page follows a saved f
   }
   const options = { cwd: app, env, extendEnv: false, reject: false, ...OWN_PROCESS_GROUP };
   const server = execa(command, ['debug', 'src/sync.ts', 'conflict.json', '--port', '0'], options);
-  onTestFinished(() => killProcessGroup(server));
+  onTestFinished(() => killProcessGroup(server.nodeChildProcess));
   const browser = await chromium.launch(pageLaunchOptions());
   onTestFinished(() => browser.close());
 
@@ -283,7 +283,7 @@ test.runIf(hasCouchDb() || process.env.CI === 'true')('the debugger’s page sto
   writeFileSync(join(home, 'keep.mjs'), 'export const merge = (local, remote) => local;');
   const options = { cwd: home, env: { ...env, ...LOGIN }, extendEnv: false, reject: false, ...OWN_PROCESS_GROUP };
   const server = execa(command, ['debug', 'keep.mjs', '--couchdb', `${couch.origin}/notes`, '--port', '0'], options);
-  onTestFinished(() => killProcessGroup(server));
+  onTestFinished(() => killProcessGroup(server.nodeChildProcess));
   const browser = await chromium.launch(pageLaunchOptions());
   onTestFinished(() => browser.close());
 

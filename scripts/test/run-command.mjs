@@ -19,7 +19,7 @@ const DRAIN_MS = 5_000;
 
 /** @type {(options: Command) => Promise<boolean>} resolves to true if the command exited with code 0 */
 export async function runCommand({ command, args, env = {}, silenceMs, signal, onOutput }) {
-  const child = execa(command, args, {
+  const subprocess = execa(command, args, {
     cwd: root,
     env,
     stdin: 'ignore',
@@ -27,6 +27,7 @@ export async function runCommand({ command, args, env = {}, silenceMs, signal, o
     reject: false,
     ...OWN_PROCESS_GROUP,
   });
+  const child = subprocess.nodeChildProcess;
   /** @param {string} reason */
   const stop = (reason) => {
     onOutput(`\nStopped: ${reason}.\n`);
@@ -34,7 +35,7 @@ export async function runCommand({ command, args, env = {}, silenceMs, signal, o
   };
   const onAbort = () => stop(String(signal.reason));
   const silence = setTimeout(() => stop(`no output for ${Math.round(silenceMs / 1000)} s`), silenceMs);
-  for (const stream of [child.stdout, child.stderr]) {
+  for (const stream of [subprocess.stdout, subprocess.stderr]) {
     stream.setEncoding('utf8').on('data', (/** @type {string} */ part) => {
       silence.refresh();
       onOutput(part);
@@ -45,7 +46,7 @@ export async function runCommand({ command, args, env = {}, silenceMs, signal, o
   signal.addEventListener('abort', onAbort, { once: true });
   if (signal.aborted) onAbort();
 
-  const { exitCode, shortMessage } = await child;
+  const { exitCode, shortMessage } = await subprocess;
   clearTimeout(silence);
   signal.removeEventListener('abort', onAbort);
   if (exitCode === undefined) onOutput(`${shortMessage}\n`); // it failed to start or was killed

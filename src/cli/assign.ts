@@ -16,10 +16,10 @@ import { filesMatching, OutputFiles } from './output-files';
  */
 const SETUP = `#!/usr/bin/env bash
 set -euo pipefail
-if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null; then exit 0; fi
+if node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null; then exit 0; fi
 apt-get update
-apt-get install -y ca-certificates curl
-version=v22.13.0
+apt-get install -y ca-certificates curl libatomic1
+version=v26.15.1
 archive="node-$version-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/').tar.gz"
 cd "$(mktemp -d)"
 curl -fsSL -O "https://nodejs.org/dist/$version/$archive" -O "https://nodejs.org/dist/$version/SHASUMS256.txt"

@@ -30,8 +30,7 @@ export const DIAGRAM_PARTS = {
 export const PART_PREFIXES = ['node', 'from', 'of', 'by', 'row', 'level'] as const;
 
 export type DiagramPart =
-  | (typeof DIAGRAM_PARTS)[keyof typeof DIAGRAM_PARTS][number]
-  | `${(typeof PART_PREFIXES)[number]}:${string}`;
+  (typeof DIAGRAM_PARTS)[keyof typeof DIAGRAM_PARTS][number] | `${(typeof PART_PREFIXES)[number]}:${string}`;
 
 /** The client form, its Delete button, several clients with their contexts, the header's mode, the request options. */
 type OptionalControl = 'requests' | 'delete' | 'context' | 'mode' | 'extras';

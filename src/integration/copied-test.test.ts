@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { runModuleCall } from '../conflicts/calls/module-run';
 import { checkOwnConflict } from '../conflicts/checker/own-check';
@@ -116,18 +116,20 @@ const sourcesFor = (expected: Json) =>
     )
     .map(([wrapper, result]) => `() => ${wrapper}${literalText(result).replace(/"<(.*?)>"/g, '$1')})`);
 
-const CASES = fc.sample(
-  conflicts.chain((merge) =>
-    fc.record({
-      conflict: fc.constant(merge.conflict),
-      expected: fc.constant(merge.expected),
-      /** The function from which the test is copied, and a later version of it. */
-      sources: fc.tuple(sourcesFor(merge.expected), sourcesFor(merge.expected)),
-      model: fc.constantFrom<ModelSpec>({}, { fields: { createdAt: STAMPED, syncedAt: STAMPED } }),
-      withDates: fc.boolean(),
-    }),
+const CASES = await fc.sample(
+  fc.noBias(
+    conflicts.chain((merge) =>
+      fc.record({
+        conflict: fc.constant(merge.conflict),
+        expected: fc.constant(merge.expected),
+        /** The function from which the test is copied, and a later version of it. */
+        sources: fc.tuple(sourcesFor(merge.expected), sourcesFor(merge.expected)),
+        model: fc.constantFrom<ModelSpec>({}, { fields: { createdAt: STAMPED, syncedAt: STAMPED } }),
+        withDates: fc.boolean(),
+      }),
+    ),
   ),
-  { seed: SEED, numRuns: CASE_COUNT, unbiased: true },
+  { seed: SEED, numRuns: CASE_COUNT },
 );
 
 const IN_NODE = { onCall: () => () => {}, locate: () => undefined, takeLogs: () => [] };

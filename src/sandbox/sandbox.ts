@@ -32,8 +32,7 @@ export interface SandboxError {
 }
 
 export type SandboxResult =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly thrown: SandboxError };
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly thrown: SandboxError };
 
 export interface Program {
   /** A prelude script that runs before the user's code. */

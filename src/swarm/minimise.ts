@@ -15,7 +15,7 @@ export interface MinimiseOptions {
 /** Returns a minimised plan that still fails. REQUIRES: `plan` fails. */
 export function minimise(plan: Plan, options: MinimiseOptions): Plan {
   const search = new Search(plan, options);
-  for (let smaller = true; smaller && !search.ended; ) {
+  for (let smaller = true; smaller && !search.ended;) {
     const steps = search.removeSteps();
     const settings = search.simplifySettings();
     smaller = steps || settings;

@@ -49,7 +49,7 @@ beforeAll(async () => {
     configFile: false,
     logLevel: 'error',
     ssr: { noExternal: true },
-    build: { ssr: 'src/swarm/run-seed.ts', outDir, target: 'node20', minify: false },
+    build: { ssr: 'src/swarm/run-seed.ts', outDir, target: 'node26', minify: false },
     plugins: [
       {
         name: 'mutations',

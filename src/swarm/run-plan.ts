@@ -456,7 +456,7 @@ class PlanRun implements PlanOutcome {
   #waitUntilSettled(what: string, views: boolean): void {
     const sliceUs = usFromMs(this.settings.gossipIntervalMs);
     const limit = this.now + (1 + this.#ring.describeUnfinishedChanges().length) * this.#boundUs;
-    for (let quiet = 0; quiet < 2; ) {
+    for (let quiet = 0; quiet < 2;) {
       if (this.now >= limit) {
         const why = [...this.#run.pendingWorkDescriptions(), ...this.#unsettledReasons()];
         if (why.length === 0 && this.#run.working) return; // only overlapping anti-entropy rounds remain

@@ -31,7 +31,7 @@ function startScript(name: string, args: readonly string[], input: string | unde
     reject: false,
     ...OWN_PROCESS_GROUP,
   });
-  onTestFinished(() => killProcessTree(child));
+  onTestFinished(() => killProcessTree(child.nodeChildProcess));
 
   return new Promise<string>((onOutput, onFailure) => {
     let output = '';

@@ -70,7 +70,7 @@ export async function startCouchDb() {
     return response.json();
   };
   await waitUntil('start', async () => {
-    if (server.exitCode !== null) throw new Error(`CouchDB failed: ${(await server).all}`);
+    if (server.nodeChildProcess.exitCode !== null) throw new Error(`CouchDB failed: ${(await server).all}`);
     return send('GET', '_replicator').then(Boolean, () => false);
   });
 

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openDatabase } from '../../../src/cli/couchdb-client';
 import { scanDatabase } from '../../../src/cli/couchdb-scan';
@@ -115,7 +115,7 @@ const winnersOf = async (database: string) =>
 
 /** Returns the parent and the items of each revision, as its writer knew them. */
 async function writeRandomHistory(seed: number, databases: readonly string[]) {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
   const below = (limit: number) => (numbers.pop() ?? 0) % limit;
   const written = new Map<string, { readonly parent: string | undefined; readonly items: readonly string[] }>();
   const write = async (database: string, docs: readonly Partial<List>[]) => {
@@ -229,7 +229,7 @@ const mergeStock = (base: Stock, local: Stock, remote: Stock): Stock => ({
 
 /** The hub resolves its conflicts in every round, while devices that have not pulled go on editing. */
 async function resolveWhileDevicesEdit(seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
   const below = (limit: number) => (numbers.pop() ?? 0) % limit;
   const hub = `depot${seed}`;
   const vans = [`van${seed}`, `truck${seed}`];

@@ -1,7 +1,7 @@
 // Gives the same resolvers and conflicts to three databases and to the debugger, which imitates how they call a resolver.
 // @module-tag long
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { runMergeCheck, runOwnCheck } from '../../../src/conflicts/checker/check-merge';
 import { installLibraries, LIBRARIES, type Trial } from './libraries';
@@ -64,7 +64,10 @@ const EDITS = {
 };
 
 /** The sides' edits never compete, so there is one correct result. WatermelonDB merges only whole columns of text. */
-function trialsFor(library: Library, onlyAdds: boolean): readonly (Trial & { readonly expected: object })[] {
+async function trialsFor(
+  library: Library,
+  onlyAdds: boolean,
+): Promise<readonly (Trial & { readonly expected: object })[]> {
   const hasColumns = library === 'watermelondb';
   const { none, addOil, addRice, removeTea, rename } = EDITS;
   const edits = [
@@ -78,13 +81,15 @@ function trialsFor(library: Library, onlyAdds: boolean): readonly (Trial & { rea
   const saveCount = fc.integer({ min: 1, max: 3 });
   const choices = fc.tuple(fc.shuffledSubarray(edits, { minLength: 2, maxLength: 2 }), fc.tuple(saveCount, saveCount));
 
-  return fc.sample(fc.noBias(choices), { seed: 1, numRuns: 16 }).map(([[ours = none, theirs = none], saves]) => ({
-    base: asStored(BASE),
-    local: asStored(ours(BASE)),
-    remote: asStored(theirs(BASE)),
-    expected: asStored(ours(theirs(BASE))),
-    saves,
-  }));
+  return (await fc.sample(fc.noBias(choices), { seed: 1, numRuns: 16 })).map(
+    ([[ours = none, theirs = none], saves]) => ({
+      base: asStored(BASE),
+      local: asStored(ours(BASE)),
+      remote: asStored(theirs(BASE)),
+      expected: asStored(ours(theirs(BASE))),
+      saves,
+    }),
+  );
 }
 
 const sourceOf = (resolver: string) => `${HELPERS}\nconst resolver = ${resolver};`;
@@ -97,7 +102,7 @@ it.each(RESOLVERS)('%s agrees on a %s resolver, given %s: %s', async (library, k
   const call = `${library}(resolver)`;
   let losses = 0;
 
-  for (const [i, trial] of trialsFor(library, edits === 'additions').entries()) {
+  for (const [i, trial] of (await trialsFor(library, edits === 'additions')).entries()) {
     const { base, local, remote, expected } = trial;
     const { stored, leaves } = await LIBRARIES[library](trial, module.resolver);
     const isKept =

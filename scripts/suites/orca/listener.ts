@@ -23,7 +23,7 @@ export async function listenTo(url: string) {
     extendEnv: false,
   });
   onTestFinished(async () => {
-    if (session.exitCode === null) process.kill(Number(readFileSync(join(home, 'pid'), 'utf8')));
+    if (session.nodeChildProcess.exitCode === null) process.kill(Number(readFileSync(join(home, 'pid'), 'utf8')));
     await session.catch(() => undefined);
     rmSync(home, { recursive: true, force: true, maxRetries: 5 });
   });

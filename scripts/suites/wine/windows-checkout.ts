@@ -44,7 +44,7 @@ export function windowsCheckout(folder: string) {
     await addRandomLibrary(folder, join(drive, 'windows', 'system32', 'bcryptprimitives.dll'));
     writeFileSync(join(drive, 'without-keep-alive.cjs'), WITHOUT_KEEP_ALIVE);
 
-    await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=22`;
+    await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=26`;
     await execa`git clone -q -c core.autocrlf=true ${root} ${clone}`;
     await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-audit`;
     replaceLinksWithBatchFiles(join(clone, 'node_modules', '.bin'));

@@ -122,7 +122,7 @@ export class Player {
   }
 
   *runUntil(limit: LabTime, isDone = never): Steps<void> {
-    for (let hasMore = true; hasMore && !isDone(); ) {
+    for (let hasMore = true; hasMore && !isDone();) {
       hasMore = yield* wait(this.cluster.advance(limit));
       this.cluster.takeReplies();
 

@@ -1,5 +1,5 @@
 // No verdict contradicts the figures from which it is made.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { validateScript } from '../../lab/scripts/script';
 import type { Figures } from '../../trace/traffic/figures';
@@ -105,10 +105,10 @@ function expectAlarmsStated(statements: readonly VerdictStatement[], { designs }
   expect(statements.slice(0, -1).map(({ kind }) => kind)).not.toContain('trade-off');
 }
 
-test('no verdict contradicts its figures', { tags: 'long' }, () => {
+test('no verdict contradicts its figures', { tags: 'long' }, async () => {
   const seen = new Set<string>();
 
-  fc.assert(
+  await fc.assert(
     fc.property(someSummary, (summary) => {
       const { designs, metrics, tradeOff, noise = '' } = summary;
       const contenders = designs.map(({ violations = {}, ...design }) => ({

@@ -1,5 +1,5 @@
 // Vitest's set-up file. Without a seed, fast-check would draw one, and a test could fail by chance in any run.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inject } from 'vitest';
 
 fc.configureGlobal({ seed: inject('firstSeed') });

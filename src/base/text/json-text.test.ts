@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parsesLosslessly } from './json-number';
 import { parseExactJson, parseJson } from './json-text';
@@ -80,9 +80,9 @@ describe('parsesLosslessly', () => {
     expect(parsesLosslessly(written)).toBe(false);
   });
 
-  it('is true for any double, however many digits are printed', () => {
+  it('is true for any double, however many digits are printed', async () => {
     const digits = fc.integer({ min: 17, max: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), digits, (value, precision) => {
         expect(parsesLosslessly(JSON.stringify(value))).toBe(true);
         expect(parsesLosslessly(value.toPrecision(precision))).toBe(true);
@@ -90,8 +90,8 @@ describe('parsesLosslessly', () => {
     );
   });
 
-  it('is true for an integer only if converting it to a double preserves its value or its printed digits', () => {
-    fc.assert(
+  it('is true for an integer only if converting it to a double preserves its value or its printed digits', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 69n), max: 2n ** 69n }), (value) => {
         const shortest = BigInt(Number(value)) === value || String(Number(value)) === String(value);
         expect(parsesLosslessly(String(value))).toBe(shortest);

@@ -1,5 +1,5 @@
 // Tests the search against brute force, on histories that are linearizable by construction, and at its step limit.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkKeyHistory } from '../guarantees/linearizability';
 import { linearizableByDefinition, operation, outcomeOf } from '../testing/histories';
@@ -33,9 +33,9 @@ describe('the linearization search', () => {
   it.for(OPERATIONS)(
     'agrees with brute force on small histories %s compare-and-set',
     { tags: 'long' },
-    ([, anyOperation]) => {
+    async ([, anyOperation]) => {
       let refused = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(anyOperation, { maxLength: 7 }), (history) => {
           const expected = linearizableByDefinition(history);
           if (!expected) refused++;
@@ -50,8 +50,8 @@ describe('the linearization search', () => {
   it.for(OPERATIONS)(
     'reports when a history %s compare-and-set stops being linearizable',
     { tags: 'long' },
-    ([, anyOperation]) => {
-      fc.assert(
+    async ([, anyOperation]) => {
+      await fc.assert(
         fc.property(fc.array(anyOperation, { maxLength: 6 }), (history) => {
           const at = checkKeyHistory('k', history)?.at;
           if (at === undefined) return;
@@ -79,8 +79,8 @@ describe('the linearization search', () => {
 
   it('accepts histories generated from a real register, even with overlapping operations and unknown outcomes', {
     tags: 'long',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(executed, (steps) => {
         let held = '-';
         const history = steps.flatMap(({ words, value, expected, before, after, unknown }, i) => {

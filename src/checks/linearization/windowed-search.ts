@@ -15,7 +15,7 @@ export function searchWithWindows(operations: readonly Operation[], stepLimit: n
   const search = new LinearizationSearch(operations);
   let steps = STEPS_PER_ROUND;
   let size = FIRST_WINDOW;
-  for (let used = 0; used < stepLimit; ) {
+  for (let used = 0; used < stepLimit;) {
     const blocked = search.blocked;
     const allowed = Math.min(steps, stepLimit - used);
     const result = search.run(allowed);

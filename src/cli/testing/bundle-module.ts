@@ -13,7 +13,7 @@ export async function bundleModule(name: string) {
     logLevel: 'error',
     publicDir: false,
     ssr: { noExternal: true },
-    build: { ssr: `src/cli/${name}.ts`, outDir: folder, target: 'node20', minify: false },
+    build: { ssr: `src/cli/${name}.ts`, outDir: folder, target: 'node26', minify: false },
   });
 
   const manifest = { name: 'ringside-lab', type: 'module', exports: { './package.json': './package.json' } };

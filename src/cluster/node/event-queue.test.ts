@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import { EventQueue, type QueuedEvent } from './event-queue';
@@ -14,8 +14,8 @@ const event = (at: number, source: number, order: number): QueuedEvent => ({
 const small = fc.integer({ min: 0, max: 5 });
 
 describe('a node’s event queue', () => {
-  it('orders events by time, source and sequence, regardless of insertion order', () => {
-    fc.assert(
+  it('orders events by time, source and sequence, regardless of insertion order', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.tuple(small, small, small), { selector: String }), (keys) => {
         const queue = new EventQueue();
         for (const [at, source, order] of keys) queue.push(event(at, source, order));

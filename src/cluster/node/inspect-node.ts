@@ -103,7 +103,7 @@ function* readReplica(engine: Engine, key: string): Steps<VersionSet | undefined
 function* readHints(engine: Engine, key: string): Steps<NodeRecords['hints']> {
   const hints: NodeRecords['hints'][number][] = [];
   const all = prefixBounds(utf8('h/'));
-  for (let { gte } = all; ; ) {
+  for (let { gte } = all; ;) {
     const [entry] = yield* wait(engine.peek({ ...all, gte }, 1));
     const name = entry && parseRecordKey(textOf(entry[0]));
     if (name?.kind !== 'hint') return hints;
@@ -127,7 +127,7 @@ function* buildMerkleIndex({ settings, engine }: InspectedNode): Steps<MerkleInd
   const all = prefixBounds(utf8(dataKey('')));
   let keys = 0;
   let bytes = 0;
-  for (let gt: Uint8Array | undefined; ; ) {
+  for (let gt: Uint8Array | undefined; ;) {
     const entries = yield* wait(engine.peek({ ...all, gt }, SCAN_BATCH));
     for (const [name, value] of entries) {
       index.put(keyOfDataRecord(textOf(name)), decodeSet(value), value.length);

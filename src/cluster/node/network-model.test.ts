@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime, nodeId } from '../../base/ids';
 import type { Message } from '../../protocol/messages';
@@ -37,9 +37,9 @@ function networkOf(defaults: LinkSettings, more: Partial<NetworkOptions> = {}) {
 const repeat = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
 
 describe('the sender-side network model', () => {
-  it('draws every latency from the link’s range, in whole µs', () => {
+  it('draws every latency from the link’s range, in whole µs', async () => {
     const latency = fc.tuple(fc.integer({ min: 1, max: 50_000 }), fc.integer({ min: 0, max: 50_000 }));
-    fc.assert(
+    await fc.assert(
       fc.property(latency, fc.integer(), ([minUs, spreadUs], seed) => {
         const range = { minMs: minUs / 1000, maxMs: (minUs + spreadUs) / 1000 };
         const { send } = networkOf({ ...plain, latency: range }, { seed });

@@ -143,7 +143,7 @@ export class NodeStorage {
     const found: StoredRecord[] = [];
     let ended = false;
     try {
-      for (let size = 0; found.length < count && size < bytes && !ended; ) {
+      for (let size = 0; found.length < count && size < bytes && !ended;) {
         const entries = yield* wait(iterator.next(batchSize));
         ended = entries.length < batchSize;
         for (const [key, value] of entries) {

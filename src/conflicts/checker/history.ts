@@ -121,7 +121,7 @@ function* minimiseViolation(subject: Subject, round: Round, start: OptionalJson,
       [smallest, base, steps] = [outcome, otherBase, otherSteps];
   }
   yield* keepIfFailing(start, steps);
-  for (let before = Infinity; steps.length < before; ) {
+  for (let before = Infinity; steps.length < before;) {
     before = steps.length;
     for (const step of steps.toReversed()) {
       const fewer = steps.filter((other) => other !== step);

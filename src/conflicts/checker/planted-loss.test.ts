@@ -1,7 +1,7 @@
 // Plants one kind of loss into the correct merge of a generated shape. The table must show it, and no accepted
 // suggestion may pass without naming it.
 // @module-tag nightly
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../protocol/value';
 import { runMergeCheck } from './check-merge';
@@ -136,7 +136,7 @@ it.each(Object.entries(LOSSES))(
         fc.tuple(...slots.map((i) => shape(['first', 'second'][i] ?? '', Object.keys(NAMES) as Kind[]))),
       );
     await fc.assert(
-      fc.asyncProperty(shape('planted', kinds), others, fc.nat(2), async (target, rest, depth) => {
+      fc.property(shape('planted', kinds), others, fc.nat(2), async (target, rest, depth) => {
         const check = (merge: Merge, suggestion = {}) => {
           const {
             values: [base, ...siblings],

@@ -1,5 +1,5 @@
 // Tests that the debugger's verdict is green only for a result that shows every edit.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../protocol/value';
 import { type Conflict, isArray, isObject, propertyOf, textOf } from '../model/field';
@@ -85,7 +85,9 @@ function corruptions(value: Json): readonly Json[] {
   return [...retyped(value), ...changes.map(rebuild)];
 }
 
-it('a correct result is green, and no result with a dropped, retyped or swapped part is', { tags: 'long' }, () => {
+it('a correct result is green, and no result with a dropped, retyped or swapped part is', {
+  tags: 'long',
+}, async () => {
   const property = fc.property(merges, ([base, local, remote, merged]) => {
     const verdictOn = checkerOf({ base, siblings: [local, remote] });
     expect(verdictOn(merged).tone).toBe('good');
@@ -94,7 +96,7 @@ it('a correct result is green, and no result with a dropped, retyped or swapped 
     expect(wrong.length).toBeGreaterThan(3);
     expect(wrong.filter((value) => verdictOn(value).tone === 'good')).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  await fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
 /** A conflict about one item, with its correct result and results that bring back, duplicate or lose that item. */
@@ -167,7 +169,9 @@ const moveMerges = fc
     };
   });
 
-it('a merge that follows an item to its tombstone or new place ranks above one that does not', { tags: 'long' }, () => {
+it('a merge that follows an item to its tombstone or new place ranks above one that does not', {
+  tags: 'long',
+}, async () => {
   const drawn = fc.record({
     merge: fc.oneof(markerMerges, moveMerges),
     hasBase: fc.boolean(),
@@ -184,7 +188,7 @@ it('a merge that follows an item to its tombstone or new place ranks above one t
     if (!hasBase && model.fields === undefined) expect(toneOf(wrong[0] ?? null)).not.toBe('good');
     else expect([right, ...wrong].map(toneOf)).toEqual(['good', ...wrong.map(() => 'bad')]);
   });
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 
 it.each<[Json, Json[], Json, string, string]>([
@@ -249,7 +253,7 @@ it.each([
   expect(verdict).toMatchObject({ tone, text: expect.stringContaining(text) });
 });
 
-it('the edits of separate lines are green together, and red if either is missing', { tags: 'long' }, () => {
+it('the edits of separate lines are green together, and red if either is missing', { tags: 'long' }, async () => {
   const line = fc.array(fc.constantFrom('a', 'bb', 'ab', '-'), { maxLength: 3 }).map((parts) => parts.join(' '));
   const block = fc.array(line, { maxLength: 3 });
   const property = fc.property(block, block, block, block, (top, newTop, end, newEnd) => {
@@ -261,7 +265,7 @@ it('the edits of separate lines are green together, and red if either is missing
 
     expect([join(newTop, newEnd), local, remote].map((text) => verdictOn(text).tone)).toEqual(['good', 'bad', 'bad']);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it('conflict markers that the user expects are green, although each device puts its own text first', () => {

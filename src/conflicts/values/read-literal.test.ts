@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noRestrictedGlobals: the dates are test data
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../../sandbox/value-codec';
 import { indentedLiteral } from '../model/tagged';
@@ -9,7 +9,7 @@ import { readLiteral } from './read-literal';
 
 const read = (text: string) => readLiteral(text, 'local');
 
-it('any value is read back from Node’s console output, from its literal and from its tagged JSON', () => {
+it('any value is read back from Node’s console output, from its literal and from its tagged JSON', async () => {
   const values = fc.anything({
     withDate: true,
     withMap: true,
@@ -25,7 +25,7 @@ it('any value is read back from Node’s console output, from its literal and fr
     expect(JSON.stringify(read(indentedLiteral(encodeValue(value))))).toBe(tagged);
     expect(JSON.stringify(encodeValue(decodeValue(JSON.parse(tagged))))).toBe(tagged);
   };
-  fc.assert(fc.property(values, isReadBack), { seed: 1, numRuns: 300 });
+  await fc.assert(fc.property(values, isReadBack), { seed: 1, numRuns: 300 });
 });
 
 it.each([

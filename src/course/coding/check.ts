@@ -51,7 +51,7 @@ function findSmallestFailure(trial: Trial, onProgress: (stage: CheckStage) => vo
   }
   if (worst === undefined) return undefined;
   let best = worst;
-  for (let before: Failure | undefined; before !== best; ) {
+  for (let before: Failure | undefined; before !== best;) {
     before = best;
     shrinkFailingList(best.run.commands, (commands) => {
       onProgress('shrinking');

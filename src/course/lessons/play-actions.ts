@@ -143,7 +143,7 @@ export class Player {
 
   async #runUntil(formula: string, withinMs: number): Promise<void> {
     const expression = parseExpression(formula, new Set(this.names.keys()));
-    for (let waited = 0; !toBoolean(evaluate(expression, this.#currentScope())); ) {
+    for (let waited = 0; !toBoolean(evaluate(expression, this.#currentScope()));) {
       if (waited >= withinMs)
         throw new LabError(
           'lesson-stops',

@@ -1,6 +1,6 @@
 // Tests share links: round trips of random runs, links mangled by mail or chat programs, and other format versions.
 import { sha256 } from '@noble/hashes/sha2.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { toBase64 } from '../../base/base64';
@@ -71,11 +71,11 @@ describe('a share link', () => {
     },
   );
 
-  it('round-trips every key, value and name', { tags: 'long' }, () => {
+  it('round-trips every key, value and name', { tags: 'long' }, async () => {
     const text = fc.string({ unit: 'binary', minLength: 1, maxLength: 60 });
-    const value = fc.oneof(text, fc.jsonValue({ noUnicodeString: false }), fc.uint8Array({ maxLength: 40 }));
+    const value = fc.oneof(text, fc.jsonValue({ stringUnit: 'binary' }), fc.uint8Array({ maxLength: 40 }));
     const put = fc.record({ at: fc.nat(), key: text, value });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(put, { maxLength: 8 }), text, fc.integer(), (puts, name, seed) => {
         const commands = puts
           .sort((a, b) => a.at - b.at)

@@ -136,7 +136,7 @@ function firstTurns(
 
   const turns: Turn[] = [];
   const gapUs = (count * 1e6) / perSecond;
-  for (let at = from + sampleGapUs(random, gapUs); at < to; ) {
+  for (let at = from + sampleGapUs(random, gapUs); at < to;) {
     const next = at + sampleGapUs(random, gapUs);
     createKeyChooser(start)(random);
     turns.push({ at, isArrival: true, willWrite: !random.chance(reads) && !blind });

@@ -27,9 +27,7 @@ const MAX_INTRODUCTION_LINES = 4;
 
 /** Only data files are parsed here. Other files are returned as text for their own parsers. */
 export type DetectedFile =
-  | RingsideFile
-  | ({ readonly is: 'history' } & HistorySource)
-  | { readonly is: 'data'; readonly data: DataFile };
+  RingsideFile | ({ readonly is: 'history' } & HistorySource) | { readonly is: 'data'; readonly data: DataFile };
 
 export interface RingsideFile {
   readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script' | 'comparison' | 'conflict';

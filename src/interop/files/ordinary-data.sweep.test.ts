@@ -1,6 +1,6 @@
 // Ordinary JSON, JSON Lines and CSV data is never taken for a file of another type, and keeps all of its keys.
 import { stringify } from 'csv-stringify/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
 import { sweep } from '../../base/testing/sweep';
@@ -28,8 +28,8 @@ function filesOf(values: readonly object[]): readonly (readonly [extension: stri
   ];
 }
 
-it.each(sweep({ whole: 30, sample: 2 }))('generated data imports with all of its keys (seed %i)', (seed) => {
-  for (const values of fc.sample(rows, { seed, numRuns: 15 }))
+it.each(sweep({ whole: 30, sample: 2 }))('generated data imports with all of its keys (seed %i)', async (seed) => {
+  for (const values of await fc.sample(rows, { seed, numRuns: 15 }))
     for (const [extension, text] of filesOf(values))
       for (const fileName of [`data.${extension}`, 'data']) {
         const file = detectFile(fileName, utf8(text));

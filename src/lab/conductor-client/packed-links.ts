@@ -7,8 +7,7 @@ type LinkCommand = Extract<Command, { kind: 'Cut' | 'Heal' }>;
 
 /** `ends` has the sender and then the receiver of each link, as indexes into `names`. */
 export type PackedCommand =
-  | Command
-  | { readonly kind: LinkCommand['kind']; readonly names: readonly NodeId[]; readonly ends: Uint16Array };
+  Command | { readonly kind: LinkCommand['kind']; readonly names: readonly NodeId[]; readonly ends: Uint16Array };
 
 const MAX_UNPACKED_LINKS = 4096;
 

@@ -254,7 +254,7 @@ export class CallQueue {
 
   /** Resolves when no call is pending, so every client program is waiting for lab time or has finished. */
   async settled(): Promise<void> {
-    for (let last: unknown; last !== this.#last; ) {
+    for (let last: unknown; last !== this.#last;) {
       last = this.#last;
       await last;
       await realClock.yieldToEventLoop();

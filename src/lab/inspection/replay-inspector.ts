@@ -37,7 +37,7 @@ export class ReplayInspector {
     }
     const replay = this.#replay;
     let sliceStartMs = this.clock.nowMs();
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       more = await replay.advance(until);
       this.#lastEvent = replay.takeEvents().findLast(({ node }) => node !== LAB) ?? this.#lastEvent;
       replay.takeReplies();

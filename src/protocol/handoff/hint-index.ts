@@ -136,7 +136,7 @@ export class HintIndex {
    * that cannot expire do not block the others.
    */
   takeOlderThan(time: number, limit: number): readonly HeldHint[] {
-    for (let hint = this.#ages[this.#oldest]; hint !== undefined && hint.storedAt < time; ) {
+    for (let hint = this.#ages[this.#oldest]; hint !== undefined && hint.storedAt < time;) {
       if (this.#isCurrentEntry(hint)) this.#aged.add(hint);
       this.#oldest++;
       hint = this.#ages[this.#oldest];

@@ -3,14 +3,7 @@ import type { Reason } from '../../base/reasons';
 import type { RingChange, RingConfiguration, RingVersion } from '../ring/configuration';
 
 export type RingMessage =
-  | ProposeRingChange
-  | RefuseRingChange
-  | AmendRing
-  | AskRing
-  | AdoptRing
-  | AcknowledgeRing
-  | ClaimRing
-  | PromiseRing;
+  ProposeRingChange | RefuseRingChange | AmendRing | AskRing | AdoptRing | AcknowledgeRing | ClaimRing | PromiseRing;
 
 export interface ProposeRingChange {
   readonly kind: 'ProposeRingChange';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { valueFrom } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
@@ -37,12 +37,12 @@ describe('the digest of a replica (rule 29)', () => {
     expect(sameHash(replicaDigest('k', one), replicaDigest('k', late))).toBe(true);
   });
 
-  it('differs exactly when the replicas differ', () => {
+  it('differs exactly when the replicas differ', async () => {
     const writes = fc.array(fc.tuple(fc.constantFrom('n1', 'n2'), fc.constantFrom('x', 'y', undefined)), {
       maxLength: 4,
     });
     const set = writes.map((all) => all.reduce((stored, [actor, value]) => write(stored, actor, value), EMPTY_SET));
-    fc.assert(
+    await fc.assert(
       fc.property(set, set, (a, b) => sameHash(replicaDigest('k', a), replicaDigest('k', b)) === sameSets(a, b)),
     );
   });
@@ -57,9 +57,9 @@ describe('a Merkle tree (rule 29)', () => {
     asked: fc.boolean(),
   });
 
-  it('has the same hashes after incremental updates as when built from scratch', () => {
+  it('has the same hashes after incremental updates as when built from scratch', async () => {
     const digests = ['p', 'q', 'r', 's'].map((value) => replicaDigest('k', write(EMPTY_SET, 'n1', value)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
         const tree = new MerkleTree(8);
         const held = new Map<string, [number, string, Uint8Array]>();

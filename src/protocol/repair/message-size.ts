@@ -11,8 +11,7 @@ const INDEX_BYTES = 2;
 const HASH_BYTES = 32;
 
 type RoundMessage =
-  | RoundRequest
-  | Extract<Message, { readonly kind: 'AnswerMerkle' | 'AnswerBucket' | 'ReturnCopies' }>;
+  RoundRequest | Extract<Message, { readonly kind: 'AnswerMerkle' | 'AnswerBucket' | 'ReturnCopies' }>;
 
 export function sizeOfMessage(message: RoundMessage): number {
   switch (message.kind) {

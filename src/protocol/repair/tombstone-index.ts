@@ -45,7 +45,7 @@ export class TombstoneIndex {
   /** Dequeues up to `limit` due keys. They are not returned again until they are rescheduled. */
   takeDue(now: LabTime, limit: number): readonly string[] {
     const due: string[] = [];
-    for (let turn = this.#queue.peek(); turn !== undefined && turn.at <= now && due.length < limit; ) {
+    for (let turn = this.#queue.peek(); turn !== undefined && turn.at <= now && due.length < limit;) {
       this.#queue.pop();
       if (this.#waiting.get(turn.key)?.turn === turn) due.push(turn.key);
       turn = this.#queue.peek();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { valueFrom } from '../value';
 import { type Clock, clockText, EMPTY_CLOCK } from './clock';
@@ -30,8 +30,8 @@ describe('vector clock truncation (rule 14)', () => {
   const steps = fc.array(fc.record({ at: fc.nat(2), from: fc.nat(2), blind: fc.boolean(), merge: fc.boolean() }), {
     maxLength: 25,
   });
-  it.each([1, 2, 3])('with a limit of %i entries lets replicas converge without losing a write', (limit) => {
-    fc.assert(
+  it.each([1, 2, 3])('with a limit of %i entries lets replicas converge without losing a write', async (limit) => {
+    await fc.assert(
       fc.property(steps, (history) => {
         const replicas: VersionSet[] = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
         const floors = [0, 0, 0];

@@ -1,7 +1,7 @@
 // Tests that counters are never reused (rule 15), following Riak's QuickCheck model (basho/riak_test @8170137b,
 // kv679_eqc): random puts with or without a context, replication, and coordinators that lose their replica. Exactly the
 // values that no later put has seen must survive.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { valueFrom } from '../value';
 import { type Clock, covers, type Dot, dotText, EMPTY_CLOCK } from './clock';
@@ -86,8 +86,8 @@ function play(
 }
 
 describe('when a node has lost its replica of a key (rule 15)', () => {
-  it('it takes a new actor ID, so a value is dropped only if a later put has seen it', () => {
-    fc.assert(
+  it('it takes a new actor ID, so a value is dropped only if a later put has seen it', async () => {
+    await fc.assert(
       fc.property(steps, (history) => {
         const { survivors, expected } = play(history, true);
         expect(survivors).toEqual(expected);

@@ -12,8 +12,7 @@ export interface MergeError {
 }
 
 export type CustomMergeResult =
-  | { readonly ok: true; readonly value: OptionalJson }
-  | { readonly ok: false; readonly error: MergeError };
+  { readonly ok: true; readonly value: OptionalJson } | { readonly ok: false; readonly error: MergeError };
 
 /** Merges siblings that descend from `base`; undefined means deleted or absent. Must be deterministic. */
 export type CustomMerge = (base: OptionalJson, siblings: readonly OptionalJson[]) => CustomMergeResult;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSet, encodeSet } from '../records';
 import { valueFrom } from '../value';
@@ -64,8 +64,8 @@ describe('last-write-wins', () => {
     { maxLength: 15 },
   );
 
-  it('converges on the latest write in any merge order', () => {
-    fc.assert(
+  it('converges on the latest write in any merge order', async () => {
+    await fc.assert(
       fc.property(steps, (history) => {
         const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
         const written: Sibling[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
 import { decodeSet, encodeSet } from '../records';
@@ -200,9 +200,9 @@ describe('concurrent increments', () => {
     return unwrapValue(found.value) as unknown as Cart;
   };
 
-  it('are each counted once by the three-way merge, in any merge order', { tags: 'long' }, () => {
+  it('are each counted once by the three-way merge, in any merge order', { tags: 'long' }, async () => {
     let merges = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (history) => {
         const start = put(EMPTY_SET, 'n0', { n: 0, items: [], lines: SKUS.map((sku) => ({ sku, qty: 0 })) });
         const replicas = [start, start, start];

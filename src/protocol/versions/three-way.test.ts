@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../value';
 import { canonicalText, mergeThreeWay, type OptionalJson } from './three-way';
@@ -131,8 +131,8 @@ describe('three-way merge', () => {
   })).part;
   const textOf = (part: OptionalJson): string => (part === undefined ? 'absent' : canonicalText(part));
 
-  it('gives the same result if the two sides are swapped', () => {
-    fc.assert(
+  it('gives the same result if the two sides are swapped', async () => {
+    await fc.assert(
       fc.property(small, small, small, (base, ours, theirs) => {
         const one = mergeThreeWay(base, ours, theirs);
         const other = mergeThreeWay(base, theirs, ours);
@@ -149,8 +149,8 @@ describe('three-way merge', () => {
       fc.tuple(...skus.map((sku) => fc.record({ sku: fc.constant(sku), qty: fc.nat(5), gift: fc.boolean() }))),
     );
 
-  it('produces the same cart in any merge order, without duplicate items', () => {
-    fc.assert(
+  it('produces the same cart in any merge order, without duplicate items', async () => {
+    await fc.assert(
       fc.property(cart, cart, cart, cart, (base, a, b, c) => {
         const merge = (one: OptionalJson, other: OptionalJson): OptionalJson => {
           if (one === undefined || other === undefined) return undefined;
@@ -166,8 +166,8 @@ describe('three-way merge', () => {
     );
   });
 
-  it('needs no merging if only one side changed the value, or if both sides created the same value', () => {
-    fc.assert(
+  it('needs no merging if only one side changed the value, or if both sides created the same value', async () => {
+    await fc.assert(
       fc.property(fc.oneof(json, small), fc.oneof(json, small), (base, changed) => {
         expect(textOf(merged(base, base, changed))).toBe(textOf(changed));
         expect(textOf(merged(base, changed, base))).toBe(textOf(changed));

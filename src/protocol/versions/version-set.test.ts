@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSet, encodeSet } from '../records';
 import { valueFrom } from '../value';
@@ -107,8 +107,8 @@ describe('merging version sets (rule 11)', () => {
     return replicas;
   };
 
-  it('is commutative, associative and idempotent', () => {
-    fc.assert(
+  it('is commutative, associative and idempotent', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         const [a = EMPTY_SET, b = EMPTY_SET, c = EMPTY_SET] = replicasOf(steps);
         expect(formatSet(mergeSets(a, b))).toBe(formatSet(mergeSets(b, a)));
@@ -119,8 +119,8 @@ describe('merging version sets (rule 11)', () => {
     );
   });
 
-  it('keeps exactly the versions that no other write has seen, and the merged clock covers them all', () => {
-    fc.assert(
+  it('keeps exactly the versions that no other write has seen, and the merged clock covers them all', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         const writes: { dot: Dot; context: Clock }[] = [];
         const merged = replicasOf(steps, (dot, context) => writes.push({ dot, context })).reduce(mergeSets);
@@ -134,8 +134,8 @@ describe('merging version sets (rule 11)', () => {
     );
   });
 
-  it('preserves clocks and values when each resulting set is encoded and decoded', () => {
-    fc.assert(
+  it('preserves clocks and values when each resulting set is encoded and decoded', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         for (const set of replicasOf(steps)) expect(formatSet(decodeSet(encodeSet(set).slice()))).toBe(formatSet(set));
       }),
@@ -149,8 +149,8 @@ describe('version sets with plain vector clocks', () => {
     { maxLength: 12 },
   );
 
-  it('merge commutatively and idempotently', () => {
-    fc.assert(
+  it('merge commutatively and idempotently', async () => {
+    await fc.assert(
       fc.property(steps, (history) => {
         const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
         history.forEach(({ at, withContext, from, merge }, i) => {

@@ -1,5 +1,5 @@
 // Rule 34 on a full disk: the engine becomes read-only, and accepts writes again once space is freed.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DiskWrite } from '../disk/disk';
 import { expectSync, getText, openEngineSync, put, scanText } from '../testing/engine-helpers';
@@ -75,8 +75,8 @@ describe('a full disk', () => {
     expect(new Set(asked.slice(1)).size).toBe(1);
   });
 
-  it('causes no lost or duplicated writes, at whatever point it fills up', () => {
-    fc.assert(
+  it('causes no lost or duplicated writes, at whatever point it fills up', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ key: fc.nat(20), full: fc.boolean() }), { maxLength: 120 }),
         fc.integer({ min: 1, max: 400 }),

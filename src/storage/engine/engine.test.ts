@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { textOf, utf8 } from '../../base/bytes';
 import { memoryDisk } from '../disk/memory-disk';
@@ -169,8 +169,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('an engine (rules 34, 37)', () => {
-  it('matches a model map through random appends, commits, kills and restarts', { tags: 'long' }, () => {
-    fc.assert(
+  it('matches a model map through random appends, commits, kills and restarts', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.integer({ min: 1, max: 3_000 }), (steps, memtableBytes) => {
         const disk = memoryDisk();
         let engine = openEngineSync(disk, { memtableBytes });

@@ -1,5 +1,5 @@
 import { Crc32c } from '@aws-crypto/crc32c';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CRC_MASK_DELTA } from './constants';
 import { crc32c, maskedCrc } from './crc32c';
@@ -21,8 +21,8 @@ describe('CRC-32C (rule 34)', () => {
     expect(maskedCrc(bytes.subarray(5), crc32c(bytes.subarray(0, 5)))).toBe(maskedCrc(bytes));
   });
 
-  it('matches another implementation for input of any length, whether given in one piece or two', () => {
-    fc.assert(
+  it('matches another implementation for input of any length, whether given in one piece or two', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
         const expected = new Crc32c().update(bytes).digest();
         expect(crc32c(bytes)).toBe(expected);

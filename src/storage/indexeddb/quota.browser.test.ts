@@ -69,7 +69,7 @@ it('a disk over its quota is read-only, even after a restart, until space is fre
   const engine = await open();
   let writes = 0;
   // Loop until three rejections in a row, because a retry may fit in the space that a rejected commit had allocated.
-  for (let rejections = 0; rejections < 3; ) {
+  for (let rejections = 0; rejections < 3;) {
     if (rejections === 0) await engine.append([{ key: Uint8Array.of(writes++), value: randomBytes(500_000) }]);
     const answer = await codeOf(() => engine.commit());
     expect(['done', 'disk-quota']).toContain(answer);

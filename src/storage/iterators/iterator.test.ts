@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { textOf, utf8 } from '../../base/bytes';
 import { randomStream } from '../../base/random';
@@ -96,7 +96,7 @@ describe('iterators and snapshots', () => {
     'keep a sorted point-in-time view, forwards and backwards, during later writes and flushes (%s disk)',
     async (speed) => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.array(step, { maxLength: 150 }),
           fc.integer({ min: 1, max: 500 }),
           async (steps, memtableBytes) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter } from '../../base/byte-writer';
 import { hexOf, utf8 } from '../../base/bytes';
@@ -26,13 +26,13 @@ describe("the commit log in LevelDB's format (rule 34)", () => {
     expect(hexOf(logOf([utf8('foo')]).bytes)).toBe('dd5fb37a030001666f6f');
   });
 
-  it('reads back the records that were written, whatever their sizes', { tags: 'long' }, () => {
+  it('reads back the records that were written, whatever their sizes', { tags: 'long' }, async () => {
     const size = fc.oneof(
       fc.nat(200),
       fc.integer({ min: LOG_BLOCK_BYTES - 30, max: LOG_BLOCK_BYTES + 30 }),
       fc.nat(90_000),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(size, { maxLength: 6 }), (sizes) => {
         const records = sizes.map(filled);
         const { bytes } = logOf(records);

@@ -45,7 +45,7 @@ export function* sortByKey(items: Keyed[]): Generator<undefined, void> {
 function partition(items: Keyed[], { from, to, depth }: Segment, pivot: number): [below: number, above: number] {
   let below = from;
   let above = to;
-  for (let i = from; i < above; ) {
+  for (let i = from; i < above;) {
     const byte = byteAt(items[i], depth);
     if (byte < pivot) swap(items, below++, i++);
     else if (byte > pivot) swap(items, --above, i);

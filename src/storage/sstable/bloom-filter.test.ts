@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
 import { bloomHash, bloomMayContain, buildBloomFilter } from './bloom-filter';
@@ -14,8 +14,8 @@ describe('a Bloom filter with 10 bits per key (rule 34)', () => {
     expect(bloomHash(Uint8Array.from(bytes))).toBe(hash);
   });
 
-  it('has no false negatives', () => {
-    fc.assert(
+  it('has no false negatives', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 20 }), { maxLength: 200 }), (keys) => {
         const filter = buildBloomFilter(keys.map((key) => bloomHash(key)));
         expect(keys.every((key) => bloomMayContain(filter, bloomHash(key)))).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteWriter } from '../../base/byte-writer';
 import { compareBytes, concatBytes, hexOf, utf8 } from '../../base/bytes';
@@ -65,9 +65,9 @@ const userKeys = fc.uniqueArray(fc.uint8Array({ minLength: 1, maxLength: 12 }), 
 describe('SSTables (rule 34)', () => {
   it('aligned to disk chunks return every entry, and each get of a small entry reads only one chunk', {
     tags: 'long',
-  }, () => {
+  }, async () => {
     const sizes = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 400 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, (lengths) => {
         const versions = lengths.map(
           (length, i): Version => [utf8(`key-${String(i).padStart(6, '0')}`), new Uint8Array(length).fill(i)],
@@ -86,9 +86,9 @@ describe('SSTables (rule 34)', () => {
     );
   });
 
-  it('return exactly the entries that were written, including tombstones', () => {
+  it('return exactly the entries that were written, including tombstones', async () => {
     const value = fc.option(fc.uint8Array({ maxLength: 300 }), { nil: undefined });
-    fc.assert(
+    await fc.assert(
       fc.property(
         userKeys,
         fc.array(value, { minLength: 300, maxLength: 300 }),
@@ -115,8 +115,8 @@ describe('SSTables (rule 34)', () => {
     );
   });
 
-  it('use index keys that separate adjacent blocks and are no longer than the keys they replace', () => {
-    fc.assert(
+  it('use index keys that separate adjacent blocks and are no longer than the keys they replace', async () => {
+    await fc.assert(
       fc.property(userKeys, (keys) => {
         const sorted = keys.sort(compareBytes).map((key) => internalKey(key, 7, TYPE_VALUE));
         sorted.forEach((key, i) => {

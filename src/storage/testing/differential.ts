@@ -37,7 +37,7 @@ export async function compareWithLevel(
     const counts = { reads: 0, entries: 0, compactions: 0, finalKeys: 0 };
     const key = (): Uint8Array => utf8(`${random.integer(0, 9)}/${random.integer(0, KEYS / 10)}`);
 
-    for (let done = 0; done < operations; ) {
+    for (let done = 0; done < operations;) {
       const batch: BatchEntry[] = [];
       for (; batch.length < OPERATIONS_PER_ROUND / 2; done++) {
         const value = random.chance(0.25)

@@ -9,8 +9,7 @@ import { MAX_KEYS } from '../projections/versions';
 import type { ClusterView, HolderView, KeyView } from '../views/views';
 
 export type RepairObstacle =
-  | { readonly kind: 'disabled' | 'cut' }
-  | { readonly kind: 'down' | 'paused'; readonly node: NodeId };
+  { readonly kind: 'disabled' | 'cut' } | { readonly kind: 'down' | 'paused'; readonly node: NodeId };
 
 export type ReplicaDifferences =
   /** `untraced`: the trace lacks some keys or writes. `writing`: replicas lack only writes that are on their way. */

@@ -109,7 +109,7 @@ export class StoryEvents {
   private stepBack(end: number, count: number): number {
     const { trace } = this;
     let index = end;
-    for (let left = count; left > 0 && index > trace.firstIndex; ) {
+    for (let left = count; left > 0 && index > trace.firstIndex;) {
       index = trace.previousIndex(index);
       const event = trace.eventAt(index);
       if (event !== undefined && !isRoutine(event)) left--;

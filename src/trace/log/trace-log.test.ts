@@ -1,5 +1,5 @@
 // Tests TraceLog's invariant: the view at any time depends only on the events up to that time.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
 import type { LabEvent } from '../events/event';
@@ -32,8 +32,8 @@ const refutations = (count: number) => {
 };
 
 describe('TraceLog', () => {
-  it('returns the same cluster state after moving n events forward and back', { tags: 'long' }, () => {
-    fc.assert(
+  it('returns the same cluster state after moving n events forward and back', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(randomTrace({ minLength: 1, maxLength: 120 }), fc.nat(120), fc.nat(120), (events, start, n) => {
         const log = new TraceLog(ROOMY);
         log.append(events);
@@ -47,8 +47,8 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the cluster state as of any given time, in any query order', { tags: 'long' }, () => {
-    fc.assert(
+  it('returns the cluster state as of any given time, in any query order', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(randomTrace({ maxLength: 120 }), fc.array(fc.nat(150), { maxLength: 20 }), (events, times) => {
         const log = new TraceLog(ROOMY);
         log.append(events);
@@ -63,9 +63,9 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the correct state after dropping old events, for any batch sizes', { tags: 'nightly' }, () => {
+  it('returns the correct state after dropping old events, for any batch sizes', { tags: 'nightly' }, async () => {
     const questions = fc.array(fc.nat(240), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         randomTrace({ maxLength: 240 }),
         fc.array(fc.tuple(fc.integer({ min: 1, max: 90 }), questions)),
@@ -176,12 +176,12 @@ describe('TraceLog', () => {
 
     it('keeps each session’s state separate, and does not renumber the current session’s events', {
       tags: 'long',
-    }, () => {
+    }, async () => {
       const traces = fc.tuple(
         randomTrace({ minLength: 1, maxLength: 60 }),
         randomTrace({ minLength: 1, maxLength: 60 }),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(
           traces,
           fc.array(fc.integer({ min: -60, max: 60 }), { maxLength: 20 }),

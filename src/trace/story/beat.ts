@@ -18,11 +18,7 @@ export type BeatTopic =
 
 /** The kind that a statement gives its beat, or that of a step which the page adds for one view. */
 type BeatKind =
-  | ReturnType<typeof beatKindOf>
-  | 'view-opened'
-  | 'gossip-continues'
-  | 'compaction-merging'
-  | 'key-merged';
+  ReturnType<typeof beatKindOf> | 'view-opened' | 'gossip-continues' | 'compaction-merging' | 'key-merged';
 
 /** Selects beats by their topic or their kind of statement. */
 export type BeatClass = BeatTopic | Statement['kind'];

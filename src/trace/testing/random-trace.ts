@@ -1,6 +1,6 @@
 // Random traces for property tests. They cover the events that change views, and use few distinct names so that events
 // interact.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { labTime } from '../../base/ids';
 import type { EventBody, LabEvent } from '../events/event';
 import { clock, msg, node, req, sibling, TraceBuilder, value } from './trace-builder';

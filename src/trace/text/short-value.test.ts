@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ShortText, shortKey } from './short-value';
 
@@ -27,9 +27,9 @@ describe('shortKey', () => {
   const text = fc.array(word, { maxLength: 4 }).map((words) => words.join(''));
   const padding = fc.constantFrom('', 'x'.repeat(30), 'long text '.repeat(30));
 
-  it('gives different keys different texts', { tags: 'long' }, () => {
+  it('gives different keys different texts', { tags: 'long' }, async () => {
     const key = fc.tuple(text, padding, text, padding, text).map((pieces) => `k${pieces.join('')}`);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(key, { minLength: 2, maxLength: 8 }), (keys) => {
         expect(new Set(keys.map((one) => visible(shortKey(one, keys)))).size).toBe(keys.length);
       }),

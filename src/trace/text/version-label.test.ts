@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { historyOf, summaryOf, type Write } from '../testing/value-history';
 import { labelRoom, valueLabel } from './value-label';
@@ -107,7 +107,7 @@ it('ends in the digest if siblings differ only beyond their previews', () => {
   expect(second).not.toBe(first);
 });
 
-it('fits, tells long siblings apart, and splits no number or character', { tags: 'long' }, () => {
+it('fits, tells long siblings apart, and splits no number or character', { tags: 'long' }, async () => {
   const word = fc.constantFrom('a', 'b', ' 12345 ', ' ', '\n', ', ', '…', '"', 'e\u0301', '😀', '😁');
   const text = fc.array(word, { maxLength: 4 }).map((words) => words.join(''));
   const padding = fc.constantFrom('x'.repeat(30), 'some long text that is shared', 'long text '.repeat(30));
@@ -128,7 +128,7 @@ it('fits, tells long siblings apart, and splits no number or character', { tags:
       expect(label.replace(/12345|#\w+/g, '')).not.toMatch(/\d|\p{Surrogate}/u);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 it('marks a cut at the start of a list', () => {

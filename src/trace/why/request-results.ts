@@ -20,14 +20,7 @@ import type { FactView, RecordChange, RequestRecord, TrafficCounts, VersionNode 
 import { restoredItemsOf } from './restored-items';
 
 export type Anomaly =
-  | 'unsuccessful'
-  | 'resurrected'
-  | 'stale'
-  | 'backward'
-  | 'lost'
-  | 'discarded'
-  | 'restored-item'
-  | 'siblings';
+  'unsuccessful' | 'resurrected' | 'stale' | 'backward' | 'lost' | 'discarded' | 'restored-item' | 'siblings';
 
 export interface RequestResult {
   readonly request: RequestId;

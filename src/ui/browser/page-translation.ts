@@ -130,7 +130,7 @@ function restoreSentenceOf(node: Node): void {
   }
 
   let sentence = element;
-  for (let inner: Node | null = element; inner !== null && INLINE_TAGS.has(inner.nodeName); ) {
+  for (let inner: Node | null = element; inner !== null && INLINE_TAGS.has(inner.nodeName);) {
     inner = parentOf(inner);
     if (inner !== null && originalChildren.has(inner)) sentence = inner;
   }

@@ -22,13 +22,7 @@ export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrat
 
 /** The reasons to stop the clock that a feature gives and withdraws. `skipping` lets it move the clock itself. */
 export type FeatureHold =
-  | 'compare'
-  | 'lesson-editor'
-  | 'hidden-embed'
-  | 'restoring'
-  | 'skipping'
-  | 'capturing'
-  | 'opening';
+  'compare' | 'lesson-editor' | 'hidden-embed' | 'restoring' | 'skipping' | 'capturing' | 'opening';
 /** A reason to stop the clock of a lab that would otherwise play. */
 export type Hold = FeatureHold | 'history' | 'other-run' | 'between-actions' | 'rest';
 

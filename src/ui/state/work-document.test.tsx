@@ -139,11 +139,11 @@ it('an assignment’s page shows the work of another tab when its window gets th
   await enrol({ ...emptyAssignment('tabs'), title: 'Tabs', items }, { name: 'Student A', id: 'sa' });
   await mount(<AssignmentPage hash={assignmentRoute('tabs')} />);
   const progress = page.getByRole('region', { name: 'Progress' });
-  await expect.element(progress).toHaveTextContent('0 of 1 done');
+  await expect.element(progress).toMatchTextContent('0 of 1 done');
 
   markLessonDone('replication');
   window.dispatchEvent(new Event('focus'));
-  await expect.element(progress).toHaveTextContent('1 of 1 done');
+  await expect.element(progress).toMatchTextContent('1 of 1 done');
 });
 
 it('continues an attempt from a computer whose clock is ahead', async () => {

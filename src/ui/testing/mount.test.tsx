@@ -38,11 +38,11 @@ it('shows one view at an earlier moment, and plays on from there', async () => {
   await lab.put('cart', 'quill');
   const ui = { selectedKey: 'cart', viewPosition: { at: labTime(0) } };
   await mount(<StageView stage="ring" />, { lab, ui, size: [734, 525], isNarrated: true });
-  expect(document.body).not.toHaveTextContent('quill');
+  expect(document.body).not.toMatchTextContent('quill');
 
   expect(await nextCaption()).toContain('quill');
   await playUntil(/acknowledg|succe/);
-  await expect.element(document.body).toHaveTextContent('quill');
+  await expect.element(document.body).toMatchTextContent('quill');
 });
 
 it('reports text that overlaps, is cut off or leaves its box', async () => {

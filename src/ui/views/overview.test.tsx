@@ -153,7 +153,7 @@ it.each([
     }),
     1,
   );
-  await expect.element(page.getByRole('region', { name: 'Lesson', exact: true })).toHaveTextContent('Look.');
+  await expect.element(page.getByRole('region', { name: 'Lesson', exact: true })).toMatchTextContent('Look.');
 
   await expect.poll(figures).toEqual(open);
   await expect.poll(() => all('[data-rank]')).toHaveLength(ranks);

@@ -197,7 +197,7 @@ describe('after the seat steps', () => {
   it('a shortened value opens whole', async () => {
     await show(await labAfter({ ...SEATS, note: 'next to the emergency exit, behind the last pillar on the left' }));
     await button('Show D2 on n1').click();
-    await expect.element(page.getByRole('dialog')).toHaveTextContent('next to the emergency exit');
+    await expect.element(page.getByRole('dialog')).toMatchTextContent('next to the emergency exit');
   });
 
   it('a get of siblings shows its quorum, and offers Resolve after their values', async () => {
@@ -262,7 +262,7 @@ it.each(['left', 'right'] as const)('a %s click on a node opens one popup, and E
 it('the enlarged ring’s legend shows the uneven shares of the replicas that racks cause', async () => {
   const nodes = ['a', 'a', 'b', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
   await show(await labAfter({ config: { nodes } }), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
-  await expect.element(page.getByText(/^n5: 16 virtual nodes/)).toHaveTextContent('(33% of replicas)');
+  await expect.element(page.getByText(/^n5: 16 virtual nodes/)).toMatchTextContent('(33% of replicas)');
 });
 
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
@@ -374,7 +374,7 @@ describe('among 16 nodes', () => {
   it('a click on a tile shows its value', async () => {
     await show(await labAfter(TILES));
     await page.getByTitle('n4', { exact: true }).click();
-    await expect.element(page.getByRole('menu')).toHaveTextContent('"holder":"ana"');
+    await expect.element(page.getByRole('menu')).toMatchTextContent('"holder":"ana"');
     expect(all('[data-card]')).toEqual([]);
   });
 });
@@ -452,7 +452,7 @@ it('a value lights up its version under the pointer, and a click offers it whole
 
   await button('Show D2 on n1').click();
   expect(all('[role=menu]')).toEqual([]);
-  await expect.element(page.getByRole('dialog')).toHaveTextContent(/vector clock.*n1:\d/);
+  await expect.element(page.getByRole('dialog')).toMatchTextContent(/vector clock.*n1:\d/);
   await button('Copy into the form').click();
   const { key, drafts } = formOf(useUiStore.getState(), 'phone');
   expect([key, JSON.parse(drafts.get(KEY)?.text ?? '').note]).toEqual([KEY, 'aisle seat '.repeat(40)]);

@@ -85,7 +85,7 @@ describe('Gossip', () => {
 
       await lab.kill('n4');
       await expect.poll(finding).toBe('n4 is down; its side has not noticed');
-      expect(all('figure')[0]).toHaveTextContent('its side has not noticed');
+      expect(all('figure')[0]).toMatchTextContent('its side has not noticed');
       expectAllToFit();
 
       await lab.heal();
@@ -293,7 +293,9 @@ describe('Traffic', () => {
     const view = document.querySelector<HTMLElement>('[data-stage=traffic]');
 
     await press('Start traffic');
-    await expect.element(page.getByRole('region', { name: 'How busy each node is' })).toHaveTextContent(/n5[1-9]\d* %/);
+    await expect
+      .element(page.getByRole('region', { name: 'How busy each node is' }))
+      .toMatchTextContent(/n5[1-9]\d* %/);
     await userEvent.type(page.getByRole('slider', { name: 'Operations per second' }), '{ArrowRight}');
     await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 40 }]);
 
@@ -306,15 +308,15 @@ describe('Traffic', () => {
     await page.getByLabelText('Tracing').selectOptions('metrics only');
     await press('Apply');
     await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 7, trace: 'counts' }]);
-    await expect.element(view).toHaveTextContent(/not checked for stale reads.*Bars aggregate/);
-    expect(page.getByRole('cell').last()).toHaveTextContent('not measured'); // the keys whose replicas differ
+    await expect.element(view).toMatchTextContent(/not checked for stale reads.*Bars aggregate/);
+    expect(page.getByRole('cell').last()).toMatchTextContent('not measured'); // the keys whose replicas differ
 
     await press('Stop traffic');
     await expect.poll(sending).toEqual([]);
-    expect(view).not.toHaveTextContent('coordinated omission');
+    expect(view).not.toMatchTextContent('coordinated omission');
 
     await lab.load({ clients: 1, durationMs: 200 });
-    await expect.element(view).toHaveTextContent('coordinated omission');
+    await expect.element(view).toMatchTextContent('coordinated omission');
     expect((await axe.run('[data-stage=traffic]', { resultTypes: ['violations'] })).violations).toEqual([]);
   });
 

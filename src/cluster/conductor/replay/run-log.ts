@@ -27,7 +27,7 @@ export function runLog(
 
 function* replayUntil(run: ClusterRun, until: LabTime, sinks: RunSinks): Steps<ClusterRun> {
   yield* wait(run.open());
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     more = yield* wait(run.advance(until));
     const events = run.takeEvents();
     const replies = run.takeReplies();

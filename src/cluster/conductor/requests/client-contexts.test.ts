@@ -1,6 +1,6 @@
 // A put's context is logged as a reference to the response that supplied it. A replay with other settings or another
 // seed uses that response's new context, so it never overwrites versions that the client has not read (rules 8, 9).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labTime, requestId } from '../../../base/ids';
 import { prepareBoot } from '../../../protocol/boot';
@@ -156,8 +156,10 @@ describe('a log replayed with another seed or other settings', () => {
     return run;
   }
 
-  it('preserves each client’s request order and uses the contexts received in the replay', { tags: 'long' }, () => {
-    fc.assert(
+  it('preserves each client’s request order and uses the contexts received in the replay', {
+    tags: 'long',
+  }, async () => {
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 4, maxLength: 12 }),
         fc.constantFrom(...others),

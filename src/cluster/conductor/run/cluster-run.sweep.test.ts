@@ -1,6 +1,6 @@
 // Checks that every trace is complete and depends only on the settings, seed and commands.
 // @module-tag long
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LabTime, labTime } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
@@ -125,8 +125,8 @@ describe('the trace depends only on settings, seed and commands', () => {
 });
 
 describe('the trace', () => {
-  it('records exactly one delivery or loss for every message, in time order', () => {
-    fc.assert(
+  it('records exactly one delivery or loss for every message, in time order', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000 }), (seed) => {
         const log = randomLog(seed, options(seed).settings, 30, 5 * SECOND);
         const { events } = inOneGo(seed, log, labTime(6 * SECOND));

@@ -77,7 +77,7 @@ function* arrivalTimes({ plan, gapUs }: HostLoad, identity: ClientsIdentity, fro
 
   const random = clientsRandomStream(identity, plan.load);
   const chooseKey = createKeyChooser(plan);
-  for (let at = addTime(from, sampleGapUs(random, gapUs)); ; ) {
+  for (let at = addTime(from, sampleGapUs(random, gapUs)); ;) {
     yield at;
     at = addTime(at, sampleGapUs(random, gapUs));
     chooseKey(random);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create, replay } from '../../../lab/node-lab';
@@ -86,7 +86,7 @@ it('whatever is typed comes back verbatim in the student’s lesson', { tags: 'l
     right: fc.nat(1),
   });
 
-  const property = fc.asyncProperty(texts, async (typed) => {
+  const property = fc.property(texts, async (typed) => {
     const { say, more, question, because, why, answers, right } = typed;
     const ask = withRightAnswer(
       { question, because, answers: answers.map((answer) => ({ answer, why, if: '' })) },

@@ -34,15 +34,7 @@ type ReplicaResponse = {
 
 /** What a coordinator does, or why it does nothing, when replicas time out. */
 export type AfterTimeout =
-  | 'read-done'
-  | 'cp'
-  | 'ca'
-  | 'no-handoff'
-  | 'no-fallback'
-  | 'read'
-  | 'earlier-write'
-  | 'write-done'
-  | 'hint';
+  'read-done' | 'cp' | 'ca' | 'no-handoff' | 'no-fallback' | 'read' | 'earlier-write' | 'write-done' | 'hint';
 
 const REJECTIONS = {
   'disk-full': 'the write because its disk is full',

@@ -279,7 +279,7 @@ describe('the review', () => {
     const first = heading.element().textContent;
     await page.getByRole('button', { name: 'Next question' }).click();
 
-    await expect.element(heading).not.toHaveTextContent(first);
+    await expect.element(heading).not.toMatchTextContent(first);
     await expect.element(answer).toBeEnabled();
     expect(page.getByText(/^(Correct|Incorrect)\./).query()).toBeNull();
   });
@@ -304,11 +304,11 @@ describe('a problem', () => {
   it('counts a problem as solved only if every part is correct', async () => {
     const first = quorumProblem(1);
     await submit(first.hash, answerKey(first.problem).with(-1, '99'));
-    expect(page.getByRole('banner')).not.toHaveTextContent('solved');
+    expect(page.getByRole('banner')).not.toMatchTextContent('solved');
 
     const second = quorumProblem(2);
     await submit(second.hash, answerKey(second.problem));
-    expect(page.getByRole('banner')).toHaveTextContent('1 solved');
+    expect(page.getByRole('banner')).toMatchTextContent('1 solved');
   });
 
   /** Mounts a problem that the student has answered before. */

@@ -219,10 +219,10 @@ describe('the table of edits', () => {
     ],
   ])('with %s, the worst row is in view, and nothing overlaps', async (_, file, headline, row) => {
     await openConflict(file);
-    await expect.element(verdict).toHaveTextContent(headline);
+    await expect.element(verdict).toMatchTextContent(headline);
 
     const worst = edits.element().querySelector<HTMLElement>('tr[data-tone]');
-    expect(worst).toHaveTextContent(row);
+    expect(worst).toMatchTextContent(row);
     await expect.element(worst).toBeInViewport({ ratio: 1 });
     expect(edits.element().scrollTop).toBe(0);
     expect(edits.element().scrollWidth).toBe(edits.element().clientWidth);
@@ -240,22 +240,22 @@ describe('the table of edits', () => {
     await button('Show the word diff').click();
     await expect
       .element(page.getByRole('region', { name: 'Remote against the base' }))
-      .toHaveTextContent('26. the valve on the northeast side');
+      .toMatchTextContent('26. the valve on the northeast side');
     await edits.getByText('1 field that nobody changed').click();
-    await expect.element(edits).toHaveTextContent('title: "Boiler"');
+    await expect.element(edits).toMatchTextContent('title: "Boiler"');
     await edits.getByText('The whole result').click();
-    await expect.element(edits).toHaveTextContent('28. the valve on the north side');
+    await expect.element(edits).toMatchTextContent('28. the valve on the north side');
   });
 
   it('the invariant and the answer about a counter decide the headline', async () => {
     const base = { minutes: 0 };
     await openConflict({ base, siblings: [{ minutes: 15 }, { minutes: 15 }], mergeFunction: '(base, local) => local' });
-    await expect.element(verdict).toHaveTextContent('Is it a counter?');
+    await expect.element(verdict).toMatchTextContent('Is it a counter?');
     await button('Declare it a counter').click();
-    await expect.element(verdict).toHaveTextContent('minutes is 15, but as a counter it must be 30.');
+    await expect.element(verdict).toMatchTextContent('minutes is 15, but as a counter it must be 30.');
 
     editForm({ model: JSON.stringify({ invariant: '(merged) => merged.minutes < 10 || "too long"' }) });
-    await expect.element(verdict).toHaveTextContent('The result breaks the invariant: too long.');
+    await expect.element(verdict).toMatchTextContent('The result breaks the invariant: too long.');
     await expect.element(verdict).toHaveAttribute('data-tone', 'bad');
   });
 
@@ -265,11 +265,11 @@ describe('the table of edits', () => {
       siblings: [{ a: 'y' }, { a: 'z' }],
       mergeFunction: '(base, local) => local',
     });
-    await expect.element(verdict).toHaveTextContent('Two devices');
+    await expect.element(verdict).toMatchTextContent('Two devices');
     await button('Copy as a test').first().click();
     await expect
       .element(page.getByRole('dialog'))
-      .toHaveTextContent('The second test, which swaps the arguments, will fail');
+      .toMatchTextContent('The second test, which swaps the arguments, will fail');
   });
 
   it('a cluster’s conflict keeps its names, and the result returns to Resolve while the siblings are the same', async () => {
@@ -283,16 +283,16 @@ describe('the table of edits', () => {
     const dialog = page.getByRole('dialog');
 
     await openResolve();
-    await expect.element(dialog).toHaveTextContent(/Common ancestor\s*budget: 100.*Changes to a number are added up/);
+    await expect.element(dialog).toMatchTextContent(/Common ancestor\s*budget: 100.*Changes to a number are added up/);
     await button('Debug this conflict').click();
     await expect.poll(currentHash).toBe('#debug-conflict');
     const ConflictPage = await loadConflictPage();
     await mount(<ConflictPage />, { lab });
     editForm({ code: '(base, a, b) => ({ budget: Math.min(a.budget, b.budget) })' });
 
-    await expect.element(verdict).toHaveTextContent('Both sides changed budget, and the result keeps phone’s.');
+    await expect.element(verdict).toMatchTextContent('Both sides changed budget, and the result keeps phone’s.');
     await expect.element(field('phone')).toHaveValue('{"budget":80}');
-    expect(edits).toHaveTextContent(/^Base D1\s*phone D2\s*laptop D3.*laptop’s edit is overruled/);
+    expect(edits).toMatchTextContent(/^Base D1\s*phone D2\s*laptop D3.*laptop’s edit is overruled/);
     expect(page.getByRole('columnheader', { name: 'laptop' }).element().getAttribute('style')).toContain('--version-2');
     expect(
       button('Replay')
@@ -308,7 +308,7 @@ describe('the table of edits', () => {
     const returnWith = async (code: string) => {
       await mount(<ConflictPage />, { lab });
       editForm({ code });
-      await expect.element(verdict).toHaveTextContent('which no side wrote');
+      await expect.element(verdict).toMatchTextContent('which no side wrote');
       await openResolve();
     };
     await returnWith('(base, a, b) => ({ budget: 110, note: undefined, at: new Date(0) })');
@@ -316,19 +316,19 @@ describe('the table of edits', () => {
       .element(field('Or store the result of your merge function'))
       .toHaveValue('{"budget":110,"at":"1970-01-01T00:00:00.000Z"}');
     await returnWith('(base, a, b) => ({ budget: 110, seen: new Set([1]) })');
-    await expect.element(dialog).toHaveTextContent('Nodes store JSON, which cannot hold new Set([1]), so your');
+    await expect.element(dialog).toMatchTextContent('Nodes store JSON, which cannot hold new Set([1]), so your');
 
     await lab.put('trip', { budget: 1 });
     await openResolve();
-    await expect.element(dialog).toHaveTextContent('The siblings have changed since you debugged them');
-    expect(dialog).not.toHaveTextContent('Or store the result');
+    await expect.element(dialog).toMatchTextContent('The siblings have changed since you debugged them');
+    expect(dialog).not.toMatchTextContent('Or store the result');
 
     await mount(<ConflictPage />, { lab });
     await field('phone').click();
     await userEvent.keyboard('  ');
     await expect.element(field('Local')).toHaveFocus();
     editForm({ base: '1', siblings: ['2', '1'] });
-    await expect.element(edits).toHaveTextContent(/^Base\s*Local\s*Remote/);
+    await expect.element(edits).toMatchTextContent(/^Base\s*Local\s*Remote/);
   });
 });
 
@@ -365,7 +365,7 @@ describe('the list of conflicts', () => {
 
     const conflicts = first.conflicts.map((conflict, i) => ({ ...conflict, key: `other-${i}` }));
     flushSync(() => openExport({ ...first, conflicts }));
-    expect(summary).toHaveTextContent(/^2 conflicts\./);
+    expect(summary).toMatchTextContent(/^2 conflicts\./);
     expect(button('other-').elements()).toHaveLength(2);
   });
 
@@ -377,40 +377,40 @@ describe('the list of conflicts', () => {
     const alert = page.getByRole('alert');
 
     await field('Local').fill(await response('two.pouch-conflicts-log.txt'));
-    await expect.element(alert).toHaveTextContent('?open_revs=all&revs=true');
+    await expect.element(alert).toMatchTextContent('?open_revs=all&revs=true');
     await expect.element(field('Remote')).toHaveValue('');
-    await expect.element(verdict).toHaveTextContent(/^$/);
+    await expect.element(verdict).toMatchTextContent(/^$/);
 
     await field('Merge function').fill(BUG);
     await field('Local').fill(TWO_CONFLICTS);
-    await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 brings back a removed item, 1 has no base\.$/);
-    await expect.element(verdict).toHaveTextContent('but the result still has it');
+    await expect.element(summary).toMatchTextContent(/^2 conflicts: 1 brings back a removed item, 1 has no base\.$/);
+    await expect.element(verdict).toMatchTextContent('but the result still has it');
     await field('Merge function').fill(FIX);
-    await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 has no base, 1 keeps every edit\.$/);
+    await expect.element(summary).toMatchTextContent(/^2 conflicts: 1 has no base, 1 keeps every edit\.$/);
 
-    await expect.element(result).toHaveTextContent(', winner');
+    await expect.element(result).toMatchTextContent(', winner');
     expect(page.getByText('Also tried').query()).toBeNull();
 
     await page.getByText('Versions and Expected').click();
     await button('deep The base').click();
-    await expect.element(verdict).toHaveTextContent('/deep?rev=3-d253');
+    await expect.element(verdict).toMatchTextContent('/deep?rev=3-d253');
     await field('Base').fill(await response('deep.rev1.json'));
-    await expect.element(alert).toHaveTextContent('nearest common ancestor is 3-d253');
+    await expect.element(alert).toMatchTextContent('nearest common ancestor is 3-d253');
     await field('Base').fill(await response('deep.base.json'));
     await expect.element(verdict).toHaveAttribute('data-tone', 'good');
 
     await field('Local').fill(await responses('deleted.revs.json', 'deleted.base.json'));
-    await expect.element(verdict).toHaveTextContent('This is not judged');
+    await expect.element(verdict).toMatchTextContent('This is not judged');
     await expect.element(verdict).toHaveAttribute('data-tone', 'neutral');
-    await expect.element(result).toHaveTextContent(/Base 1-a17a29.*Remote.*− deleted/);
+    await expect.element(result).toMatchTextContent(/Base 1-a17a29.*Remote.*− deleted/);
     await button('Include 2-41227c').click();
-    await expect.element(verdict).not.toHaveTextContent('This is not judged');
+    await expect.element(verdict).not.toMatchTextContent('This is not judged');
 
     await field('Local').fill(await responses('again.revs.json', 'again.base.json'));
     await page.getByText('Also tried').click();
     await button('title: both change it').first().click();
-    await expect.element(result).toHaveTextContent(/title: both change it(?!.*winner).*overruled/);
-    await expect.element(button('title: both change it').first()).toHaveTextContent('overruled');
+    await expect.element(result).toMatchTextContent(/title: both change it(?!.*winner).*overruled/);
+    await expect.element(button('title: both change it').first()).toMatchTextContent('overruled');
 
     const note = page.getByText('as CouchDB or PouchDB documents');
     await expect.element(note).toBeVisible();
@@ -461,18 +461,18 @@ describe('the list of conflicts', () => {
     await button('job_7').click();
     await expect.element(field('Expected')).toHaveValue('');
     await button('customer_0').click();
-    await expect.element(verdict).toHaveTextContent(/^Not as expected/);
+    await expect.element(verdict).toMatchTextContent(/^Not as expected/);
 
     editForm({ code: await resolver('fixed') });
-    await expect.element(verdict).toHaveTextContent(/^As expected/);
+    await expect.element(verdict).toMatchTextContent(/^As expected/);
     await button('Declare it a writer field').click();
     await expect
       .element(summary)
-      .toHaveTextContent(/^20 conflicts: 20 keep every edit\. Declared: updatedBy \(writer\)\.$/);
+      .toMatchTextContent(/^20 conflicts: 20 keep every edit\. Declared: updatedBy \(writer\)\.$/);
 
     await button('gone').click();
     await button('Include 2-a').click();
-    await expect.element(verdict).toHaveTextContent('Remote deleted the key, but the result still has it.');
+    await expect.element(verdict).toMatchTextContent('Remote deleted the key, but the result still has it.');
   });
 
   it('counts what an edit has fixed, and does not deny the question that it shows', async () => {
@@ -483,12 +483,12 @@ describe('the list of conflicts', () => {
     await field('Local').fill(await responses('again.revs.json', 'again.base.json'));
     await page.getByText('Also tried').click();
     await expect.element(others).toHaveAttribute('aria-busy', 'false');
-    await expect.element(others).toHaveTextContent('Can these invented situations happen');
+    await expect.element(others).toMatchTextContent('Can these invented situations happen');
 
     await field('Merge function').fill(FIX);
-    await expect.element(others).toHaveTextContent(/[1-9] fixed, 0 new$/);
+    await expect.element(others).toMatchTextContent(/[1-9] fixed, 0 new$/);
     await expect.element(page.getByRole('region', { name: 'Question' })).toBeVisible();
-    expect(others).toHaveTextContent('but the guessed data model raises a question');
+    expect(others).toMatchTextContent('but the guessed data model raises a question');
   });
 
   it('a version’s field grows and shrinks with its text', async () => {

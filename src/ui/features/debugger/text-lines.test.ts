@@ -1,16 +1,16 @@
 // Tests the layout of a text's changes.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { diffLines, withVisibleSpace } from './text-lines';
 
-it('the lines hold the whole text and the whole reference, and nothing else', () => {
+it('the lines hold the whole text and the whole reference, and nothing else', async () => {
   const texts = fc.array(fc.constantFrom('a', 'bb', ' ', '\n', '\t')).map((parts) => `${parts.join('')}\n`);
   const property = fc.property(texts, texts, (reference, text) => {
     const segments = diffLines(reference, text).flatMap((line) => line.segments);
     const without = (kind: string) => segments.map((one) => (one.kind === kind ? '' : one.text)).join('');
     expect([without('added'), without('removed')]).toEqual([reference, text]);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 it('white space is visible, except single spaces between words', () => {

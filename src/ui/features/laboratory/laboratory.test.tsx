@@ -163,7 +163,7 @@ describe('the controls', () => {
     await page.getByRole('textbox', { name: 'Find' }).fill('cart');
     await userEvent.keyboard('{Enter}');
     await expect.element(page.getByRole('textbox', { name: 'Find' })).not.toBeInTheDocument();
-    expect(page.getByRole('button', { name: /^(big-)?cart$/ })).toHaveTextContent(/^cart$/);
+    expect(page.getByRole('button', { name: /^(big-)?cart$/ })).toMatchTextContent(/^cart$/);
   });
 
   it('a key press wakes a cluster that rests after five minutes without input', async () => {

@@ -3,16 +3,7 @@ import type { MessageKind } from '../../../trace/events/event';
 import type { ResolvedTheme } from './use-theme';
 
 export type Shape =
-  | 'square'
-  | 'triangle'
-  | 'ring'
-  | 'answer'
-  | 'check'
-  | 'diamond'
-  | 'dot'
-  | 'cross'
-  | 'question'
-  | 'reply';
+  'square' | 'triangle' | 'ring' | 'answer' | 'check' | 'diamond' | 'dot' | 'cross' | 'question' | 'reply';
 
 export interface MessageStyle {
   readonly shape: Shape;

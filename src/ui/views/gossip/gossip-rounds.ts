@@ -47,7 +47,7 @@ const isDrawn = (type: string): type is Flight['type'] =>
 /** Returns the last few rounds before the trace index, oldest first. A node's start outdates the earlier ones. */
 export function recentRounds(trace: GrowingTrace, index: number): readonly Round[] {
   let start = index;
-  for (let sent = 0; sent < MAX_MESSAGES && start > Math.max(trace.firstIndex, index - MAX_EVENTS_READ); ) {
+  for (let sent = 0; sent < MAX_MESSAGES && start > Math.max(trace.firstIndex, index - MAX_EVENTS_READ);) {
     const event = trace.eventAt(--start);
     if (event?.kind === 'MessageSent' && isDrawn(event.type)) sent++;
   }

@@ -13,7 +13,7 @@ const INSPECTION_INTERVAL_US = 1_000_000;
 export async function skipToRepair(lab: ObservableLab, range: string): Promise<'started' | 'equal' | 'none'> {
   const replicas = range.split(',').map(nodeId);
   const until = lab.now() + MAX_WAIT_US;
-  for (let inspectedAt = lab.now(); lab.now() < until; ) {
+  for (let inspectedAt = lab.now(); lab.now() < until;) {
     const from = lab.now();
     await lab.runFor(timeWithoutRoundUs(lab.trace.latest(), lab.config, replicas, from) / 1000);
     const started = [...lab.view('merkle').latest.values()].filter(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
 import { keyStateOf } from '../../../trace/facts/replicas';
@@ -6,8 +6,8 @@ import { layoutGraph, layoutVersionsThatFit, MERGE } from './version-layout';
 import { mergedClock } from './version-text';
 
 describe('the version graph layout', () => {
-  it('places descendants after ancestors, with no box on another box or on an edge', () => {
-    fc.assert(
+  it('places descendants after ancestors, with no box on another box or on an edge', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat(30), { maxLength: 3 }), { maxLength: 14 }), (picks) => {
         const nodes = picks.map((list, i) => ({ id: `${i}`, parents: i === 0 ? [] : list.map((n) => `${n % i}`) }));
         const leaves = nodes.filter(({ id }) => nodes.every(({ parents }) => !parents.includes(id)));

@@ -4,15 +4,7 @@ import type { WriteFate } from '../../../trace/facts/write-fate';
 import type { VersionNode } from '../../../trace/views/views';
 
 export type VersionStatus =
-  | 'current'
-  | 'sibling'
-  | 'false-sibling'
-  | 'superseded'
-  | 'losing'
-  | 'overruled'
-  | 'lost'
-  | 'reaped'
-  | 'unheld';
+  'current' | 'sibling' | 'false-sibling' | 'superseded' | 'losing' | 'overruled' | 'lost' | 'reaped' | 'unheld';
 
 /** CSS classes for a graph box or lane segment that holds a current version. */
 export const CURRENT_LOOKS = {

@@ -179,7 +179,7 @@ const FRAMES_TO_DRAW = 3;
 
 /** Merkle and Storage first have to inspect a replay of the run, which ends in a result or in a problem. */
 async function waitUntilDrawn(canvas: RefObject<HTMLElement | null>): Promise<void> {
-  for (let frames = 0; frames < FRAMES_TO_DRAW; ) {
+  for (let frames = 0; frames < FRAMES_TO_DRAW;) {
     await new Promise(requestAnimationFrame);
     const isLoading = canvas.current?.childElementCount === 0 || canvas.current?.querySelector('[aria-busy=true]');
     frames = isLoading ? 0 : frames + 1;

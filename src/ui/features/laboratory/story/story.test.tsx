@@ -161,7 +161,7 @@ describe('Story', () => {
     await show(lab);
 
     await expect.element(story().getByRole('button', { name: 'Show earlier lines' })).toBeInTheDocument();
-    expect(all('[aria-label=Story] [data-current]')[0]).toHaveTextContent('= v36');
+    expect(all('[aria-label=Story] [data-current]')[0]).toMatchTextContent('= v36');
   });
 
   it('names the keys if there are two, and keeps long names, values and sides on one line', async () => {
@@ -192,7 +192,7 @@ describe('Story', () => {
     const ui = { selectedKey: KEY, theme: 'dark', viewPosition: { at: labTime(0) } } as const;
     await mountLaboratory({ lab: await seatSteps(), ui, window: [width, height] });
 
-    for (let text = ''; !text.startsWith('Both sides'); ) {
+    for (let text = ''; !text.startsWith('Both sides');) {
       text = await nextCaption();
       expect(all('[data-caption]').map(textProblems), text).toEqual([[]]);
     }
@@ -311,7 +311,7 @@ describe('Why?', () => {
 
     await expect
       .element(page.getByRole('definition').first())
-      .toHaveTextContent(/Both clients changed D1.* without seeing each other’s write, during a partition/);
+      .toMatchTextContent(/Both clients changed D1.* without seeing each other’s write, during a partition/);
     await expect.element(page.getByRole('img', { name: /^(?!.*D4).*D1.*D2.*D3/ })).toBeVisible();
     expect(textProblems()).toEqual([]);
   });

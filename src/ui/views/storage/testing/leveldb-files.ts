@@ -40,7 +40,7 @@ class Cursor {
 export function parseLog(file: Buffer): FileEntry[] {
   const entries: FileEntry[] = [];
   let fragments: Buffer[] = [];
-  for (const log = new Cursor(file); log.offset < file.length; ) {
+  for (const log = new Cursor(file); log.offset < file.length;) {
     const left = 32_768 - (log.offset % 32_768);
     if (left < 7) log.take(left);
     const header = log.take(7);
@@ -82,7 +82,7 @@ export function parseTable(file: Buffer): FileBlock[] {
 function pairsOf(block: Buffer): { key: Buffer; value: Buffer }[] {
   const end = block.length - 4 * (block.readUInt32LE(block.length - 4) + 1);
   const pairs: { key: Buffer; value: Buffer }[] = [];
-  for (const cursor = new Cursor(block); cursor.offset < end; ) {
+  for (const cursor = new Cursor(block); cursor.offset < end;) {
     const shared = cursor.varint();
     const own = cursor.varint();
     const size = cursor.varint();
