@@ -33,7 +33,12 @@ export function plainProvider(kind) {
       close: closeAll,
     }),
   });
-  return { provider, commands: { storedIn: () => detectStorageBackend(profile) } };
+  const commands = {
+    storedIn: () => detectStorageBackend(profile),
+    // Vitest sets the window's size before each file. These tests draw nothing.
+    __vitest_viewport: () => undefined,
+  };
+  return { provider, commands };
 
   async function closeAll() {
     for (const browser of browsers.splice(0)) await browser.kill();
