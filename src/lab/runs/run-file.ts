@@ -18,7 +18,7 @@ import { RUN_FORMAT_DEFAULTS } from './format-defaults';
 import { sessionsSchema, sessionToJson } from './session-schema';
 
 export const RUN_FORMAT = 'ringside-run';
-/** docs/formats.md lists what each version added. One schema reads them all. */
+/** Each version only added fields (docs/formats.md), so one schema reads them all. */
 export const NEWEST_VERSION = 15;
 const VERSIONS = Array.from({ length: NEWEST_VERSION }, (_, i) => i + 1);
 /**
