@@ -1,7 +1,7 @@
 // Checks every lesson's claims against its run, including the example lesson in the documentation.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { DEMO, LESSONS } from '../../src/course/content/lessons/index';
 import { type Lesson, parseLesson, validateLesson } from '../../src/course/lessons/lesson';
 import { narrateLesson } from '../../src/course/lessons/narrate-lesson';
@@ -28,14 +28,19 @@ for (const lesson of lessons) {
   });
 }
 
-it('a built-in lesson produces a run that replays to the same trace', { tags: 'long' }, async () => {
-  for (const lesson of lessons.filter(({ name }) => ['consistent-hashing', 'sloppy-quorums'].includes(name))) {
+it.each(['consistent-hashing', 'sloppy-quorums'])(
+  'the lesson %s produces a run that replays to the same trace',
+  { tags: 'long' },
+  async (name) => {
+    const lesson = lessons.find((each) => each.name === name);
+    assert(lesson, `there is no lesson named ${name}`);
+
     const { run } = await narrateLesson(lesson);
     const lab = await replay(run);
-    expect([lesson.name, await lab.traceHash()]).toEqual([lesson.name, run.trace]);
+    expect(await lab.traceHash()).toBe(run.trace);
     await lab.close();
-  }
-});
+  },
+);
 
 it('a lesson with misspelt parts plays, and each gets a warning with a suggestion', async () => {
   const show = { hide: ['gosip', 'ranges', 'xyzzy'], highlight: ['nodes:n1', 'node:n{1 + 1}'] };
