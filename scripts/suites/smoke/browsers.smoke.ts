@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { runComparison } from '../../../src/analysis/comparison/compare';
@@ -71,13 +72,22 @@ let page: RemotePage;
 const textOf = (selector: string) => page.evaluate((_, css) => document.querySelector(css)?.textContent, selector);
 
 /** A failure quotes the page, because these browsers leave no screenshot. */
-async function waitFor(selector: string, options: { timeout?: number } = {}): Promise<void> {
-  try {
-    await expect.poll(() => textOf(selector), options).toBeDefined();
-  } catch (cause) {
+/** This only catches hangs. */
+const WAIT_MS = 300_000;
+const POLL_MS = 50;
+
+/** The page runs one command at a time, and `expect.poll` would give up in the middle of one. */
+async function waitFor(selector: string, { timeout = WAIT_MS } = {}): Promise<void> {
+  const deadline = performance.now() + timeout;
+  while ((await textOf(selector)) === undefined) {
+    if (performance.now() < deadline) {
+      await sleep(POLL_MS);
+      continue;
+    }
+
     const hash = await page.evaluate(() => location.hash.slice(0, 40));
     const text = `${(await textOf('[role=dialog], [role=alertdialog]')) ?? ''} ${await textOf('#root, main')}`;
-    throw new Error(`Nothing matches ${selector} at “${hash}”. The page says: ${text}`, { cause });
+    throw new Error(`Nothing matches ${selector} at “${hash}”. The page says: ${text}`);
   }
 }
 
@@ -202,6 +212,7 @@ async function stackOverflow(): Promise<void> {
 async function mergeEditor(): Promise<void> {
   await createCluster({ nodes: 3 });
   await page.evaluate(writeSiblings);
+  await tap('[data-network-key="cart:alice"]'); // an earlier flow may have left another key in the form
   await click('resolve');
   await click('debug-siblings');
   await waitFor('.cm-content');
