@@ -210,7 +210,8 @@ describe('Story', () => {
 
   function labelsOnCards(name: string): readonly string[] {
     const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
-    return [...new Set(chips.map(({ title }) => title))];
+    // A card with a line to spare has the whole value. It must end in the fields of the shortened label.
+    return [...new Set(chips.map(({ title }) => title.replace(/^status: sold, |, …$/g, '')))];
   }
 
   const fieldsInFigure = (name: string) =>
