@@ -71,8 +71,8 @@ export function scenesOf(slides: readonly Slide[], stageOf: (slide: Slide) => St
       own.find((slide) => slide.kind === 'versions' && slide.isMerge && slide.beat.request === request) ??
       slides.find((slide) => slide.kind === 'caption' && slide.beat === told);
     const isRemarkable = !ORDINARY_OUTCOMES.some(([kind]) => kind === outcome.statement.kind);
-    const isCoincidence =
-      first?.topic === 'fault' && first.tone === 'failure' && REPAIRS.includes(outcome.statement.kind);
+    const isOutage = first?.topic === 'fault' && first.tone === 'failure' && !own.some(isAboutWipe);
+    const isCoincidence = isOutage && REPAIRS.includes(outcome.statement.kind);
     const name = isCoincidence ? `${action}; meanwhile, ${outcome.text}` : `${action}: ${outcome.text}`;
     return { name, action, slides: own, keySlide, isRemarkable };
   });
@@ -132,6 +132,9 @@ const ORDINARY_OUTCOMES: Outcomes = [
   ['marked-down', 'the failure is detected'],
   ['gossip-merged', 'heartbeats spread'],
 ];
+
+/** A wipe does call for a repair. */
+const isAboutWipe = (slide: Slide): boolean => captionsIn([slide]).some(({ kind }) => kind === 'disk-wiped');
 
 /** A crash or a cut does not cause these, although they can follow it. */
 const REPAIRS: readonly Statement['kind'][] = ['hint-sent', 'merkle-repaired', 'replica-repaired'];
