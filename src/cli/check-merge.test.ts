@@ -47,7 +47,7 @@ afterEach(() => {
 test.each([
   ['thousand-boolean.json', ['--all'], 0, /^\d edits?, none lost\.\n.*\nPassed.*\nExercised: /s],
   ['thousand-decrement.json', [], 1, /Minimised run: http:\/\/localhost:4173\/#\S+$/m],
-  ['thousand-decrement.json', ['--jsno'], 2, /Usage/],
+  ['thousand-decrement.json', ['--jsno'], 2, /Did you mean --json/],
   ['cart-template.json', [], 2, /^Invalid mergeFunction/],
   ['missing.json', [], 2, /missing\.json/],
   ['thousand-decimals.json', ['--json'], 3, /"verdict": "inconclusive"/],

@@ -1,7 +1,7 @@
 // Runs the copied tests of random conflicts in real Jest, Vitest and node:test. Each must pass on the green result from
 // which it was copied, and fail on every result that the debugger calls red.
 // @module-tag long
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -162,12 +162,13 @@ const COMMANDS: Readonly<Record<Runner, readonly string[]>> = {
   jest: [
     join(PACKAGES, 'jest/bin/jest.js'),
     '--json',
+    '--outputFile=report.json',
     '--runInBand',
     '--no-watchman',
     '--config={"transform":{}}',
     '--cacheDirectory=cache',
   ],
-  vitest: [join(PACKAGES, 'vitest/vitest.mjs'), 'run', '--no-cache', '--reporter=json'],
+  vitest: [join(PACKAGES, 'vitest/vitest.mjs'), 'run', '--no-cache', '--reporter=json', '--outputFile=report.json'],
   'node:test': ['--test-reporter=tap', 'all.test.js'],
 };
 
@@ -208,7 +209,7 @@ async function runCopiedTests(runner: Runner): Promise<readonly boolean[]> {
 
   const { stdout } = await execa(process.execPath, COMMANDS[runner], { cwd: folder, reject: false });
   if (runner === 'node:test') return stdout.match(/^(not )?ok/gm)?.map((line) => line === 'ok') ?? [];
-  return JSON.parse(stdout).testResults[0].assertionResults.map(
+  return JSON.parse(readFileSync(join(folder, 'report.json'), 'utf8')).testResults[0].assertionResults.map(
     ({ status }: { status: string }) => status === 'passed',
   );
 }

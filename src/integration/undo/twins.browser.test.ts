@@ -161,7 +161,7 @@ it.each(sweep({ whole: 12, sample: 1 }))('Undo and Redo leave no trace of an act
 });
 
 it('takes back a wipe with the disk that it had set aside, and keeps a merge function working', async () => {
-  await open({ ...CONFIG, n: 3, conflicts: 'merge', mergeFunction: '(siblings) => siblings.flat().sort()' });
+  await open({ ...CONFIG, n: 3, conflicts: 'merge', mergeFunction: '(base, siblings) => siblings.flat().sort()' });
   for (const item of ['pen', 'ink']) send(lab.put('cart', [item], { via: 'n1' }));
   await lab.runFor(100);
   await lab.flipBit('n2', 'manifest');
@@ -171,7 +171,7 @@ it('takes back a wipe with the disk that it had set aside, and keeps a merge fun
 
   await undo(await perform(() => lab.wipe('n2')));
   expect(await disksOf(lab)).toEqual(before);
-  const read = lab.get('cart');
+  const read = lab.get('cart', { r: 2 }); // n2 still has an empty disk
   await lab.runFor(100);
   expect((await read).siblings).toEqual([['ink', 'pen']]);
 });

@@ -11,7 +11,8 @@ async function whatStudentsSee(text: string) {
   const { lesson } = parseLesson(text);
   const story = { ...lesson, ...(await narrateLesson(lesson)), warnings: [] };
   const steps = story.steps.map((step, i) => ({ ...step, show: [sceneOf(story, i, true), sceneOf(story, i, false)] }));
-  return { ...story, version: undefined, steps };
+  // The editor writes the newest version, in which `about` is an objective.
+  return { ...story, hasObjective: undefined, steps };
 }
 
 it.each(['00dde93', 'b12e556', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980', 'ece28458', '75c538af'])(
