@@ -39,6 +39,7 @@ const ON_DEMAND = [
   'src/ui/features/teaching/gradebook',
   'src/ui/features/teaching/lesson-editor',
   'src/ui/features/teaching/live-class',
+  'src/course/lessons/editing',
   'src/course/exercises',
   'src/course/grading',
   'src/course/content/exercises',
