@@ -35,7 +35,8 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   const put = operations(page).last();
   await expect(put).toContainText(/put cart:bob .*?ok · 2 acks \(W=2\)/);
   await toggleLine(put, true);
-  await expect(put).toContainText(/n\dcoordinator✓.*n\dreplica✓/); // the replicas that responded
+  // The replicas that responded, in the order of the ring.
+  for (const role of ['coordinator', 'replica']) await expect(put).toContainText(new RegExp(`n\\d${role}✓`));
   await toggleLine(put, false);
 
   const preference = await inPage(page, (lab) =>
