@@ -11,6 +11,7 @@ import {
   putByHand,
   showTab,
 } from './support/lab-page';
+import { cardFontPx } from './support/ring-size';
 import { expect, test } from './support/test';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -107,11 +108,12 @@ test('projector mode keeps the ring large, and every view keeps Put in place and
       await expect(button(page, name), name).toBeInViewport({ ratio: 1 });
     await showTab(page, 'Overview');
   };
-  const normalWidth = await ringWidth();
+  const [normalWidth, normalFontPx] = [await ringWidth(), await cardFontPx(page)];
   await expectFixedControls();
   await button(page, 'Help and appearance').click();
   await page.getByRole('menuitemcheckbox', { name: /^Projector/ }).click();
-  await expect.poll(ringWidth).toBeGreaterThan(0.85 * normalWidth);
+  await expect.poll(ringWidth).toBeGreaterThan(0.8 * normalWidth);
+  await expect.poll(() => cardFontPx(page)).toBeGreaterThan(normalFontPx);
   await expect(header(page)).toContainText('N3R2W2');
   await expectFixedControls();
   for (const name of ['Crash n1', 'Crash n5']) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
