@@ -111,7 +111,9 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await expect(button(other, 'Back to the editor')).toBeVisible();
   await putByHand(other, 'cart', 'ink');
   await expect(operations(other).last()).toContainText('ink');
-  await expect(other.getByRole('region', { name: 'Recording' })).toContainText('Last recorded: phone puts cart ink via n1.');
+  await expect(other.getByRole('region', { name: 'Recording' })).toContainText(
+    'Last recorded: phone puts cart ink via n1.',
+  );
   await button(other, 'Back to the editor').click();
   await expect(steps(other)).toHaveCount(6);
   await button(other, 'Play from step 2').click();
