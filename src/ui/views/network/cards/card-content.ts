@@ -1,6 +1,5 @@
 // Fits what each node has to show into its slot. The result is plain data, from which a card or a tile is drawn.
 
-import { sum } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
 import type { ClusterView } from '../../../../trace/views/views';
@@ -338,7 +337,7 @@ function chipEm({ frame }: CardContext, { name, short, stacked }: CardValue, fon
 }
 
 const fitsInLargeType = (context: CardContext, row: readonly CardValue[], { width, fontPx }: CardSize): boolean =>
-  sum(row, (value) => chipEm(context, value, fontPx, false) + WIDTHS.chipGap) - WIDTHS.chipGap <=
+  row.reduce((sum, value) => sum + chipEm(context, value, fontPx, false) + WIDTHS.chipGap, -WIDTHS.chipGap) <=
   width / fontPx - CARD_PADDING_EM;
 
 function labelled(
