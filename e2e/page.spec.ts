@@ -52,11 +52,11 @@ test('after a put and a get by mouse during playback, the result text, the ring 
 
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get cart:bob → penok · 2 replies \(R=2\)/);
-  await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
+  await expect(client(page)).toContainText('phone has context n1:1 from its last get');
   await client(page).getByLabel('Value').fill('["pen","ink"]');
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D2.*pen, ink/);
-  await expect(client(page)).toContainText(`phone has context ${preference[0]}:2 from its last put`);
+  await expect(client(page)).toContainText('phone has context n1:2 from its last put');
   await expect(holders.locator('[data-reply]')).toHaveText(['D2']);
 });
 
