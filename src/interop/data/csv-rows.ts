@@ -1,5 +1,6 @@
 // Parses CSV text into rows, detecting the separator and line endings.
 import Papa from 'papaparse';
+import { filledLines } from '../../base/text/lines';
 import { mostCommon } from './columns';
 import { MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 
@@ -18,9 +19,14 @@ const SAMPLE_ROWS = 200;
 const SAMPLE_CHARACTERS = 10_000;
 /** Rows allowed beyond the entry limit, to make room for titles, empty rows and the header. */
 const SPARE_ROWS = 100;
+const MAX_ROWS = MAX_ENTRIES + SPARE_ROWS;
+/** Papa's fast mode splits the whole text into lines, however few rows it is asked for. */
+const PARSER_OPTIONS = { newline: '\n', fastMode: false } as const;
 
 /** Splits CSV text into rows of cells. Throws LabError `bad-data`. */
 export function parseCsvRows(text: string): CsvRows {
+  rejectLongTable(text);
+
   const standard = parseRows(text);
   if (!('error' in standard)) return standard;
   // Backslash escapes are only a fallback, because in RFC 4180 a backslash is an ordinary character: "C:\temp\".
@@ -30,12 +36,27 @@ export function parseCsvRows(text: string): CsvRows {
     : { ...escaped, dialect: `${escaped.dialect} and backslash quoting` };
 }
 
+/**
+ * Throws if the beginning of the text already has too many rows, because normalising all of it would take many times
+ * its memory. A quoted cell can span lines, so the number of lines alone does not decide.
+ */
+function rejectLongTable(text: string): void {
+  let linesToRead = 2 * MAX_ROWS;
+  for (const { number, start } of filledLines(text)) {
+    if (number <= linesToRead) continue;
+
+    parseRows(text.slice(0, start));
+    linesToRead = 2 * number;
+  }
+}
+
 /** Converts the backslash escapes that cqlsh, MySQL and Spark write in quoted cells to RFC 4180. */
 const withDoubledQuotes = (text: string): string =>
   text.replace(/(?<=^|[,;|\t\r\n] ?)"[^"\\]*(?:\\.[^"\\]*)*"/gs, (cell) =>
     cell.replace(/\\(["\\])/g, (_, character) => (character === '"' ? '""' : character)),
   );
 
+/** Returns a syntax error, but throws if there are too many rows. */
 function parseRows(text: string): CsvRows | { readonly error: string } {
   const lines = withLineFeeds(text);
   const [sepLine = '', named] = /^sep=([^\n]+)\n/i.exec(lines) ?? [];
@@ -44,9 +65,9 @@ function parseRows(text: string): CsvRows | { readonly error: string } {
     return rejectData(`“${sepLine.trim()}” on line 1 names an unsupported separator: save the file with commas`);
   const separator = (named as Separator | undefined) ?? detectSeparator(table);
   const { data, errors } = Papa.parse<string[]>(stripSeparatorPadding(table, separator), {
-    newline: '\n',
+    ...PARSER_OPTIONS,
     delimiter: separator,
-    preview: MAX_ENTRIES + SPARE_ROWS,
+    preview: MAX_ROWS,
   });
   const above = sepLine === '' ? 0 : 1;
   const [error] = errors;
@@ -59,7 +80,7 @@ function parseRows(text: string): CsvRows | { readonly error: string } {
           : `row ${row} has text after a closing quote: write quotes inside a quoted cell as ""`,
     };
   }
-  if (data.length >= MAX_ENTRIES + SPARE_ROWS) return rejectTooManyEntries('rows');
+  if (data.length >= MAX_ROWS) return rejectTooManyEntries('rows');
   return { rows: [...Array.from({ length: above }, () => []), ...data], dialect: SEPARATORS[separator] };
 }
 
@@ -70,7 +91,7 @@ const withLineFeeds = (text: string): string =>
     : text;
 
 const parseSample = (text: string, delimiter: string): readonly string[][] =>
-  Papa.parse<string[]>(text, { newline: '\n', delimiter, preview: SAMPLE_ROWS, skipEmptyLines: true }).data;
+  Papa.parse<string[]>(text, { ...PARSER_OPTIONS, delimiter, preview: SAMPLE_ROWS, skipEmptyLines: true }).data;
 
 /** Picks the separator that splits the most rows into equally many columns (two or more). More columns win a tie. */
 function detectSeparator(text: string): Separator {

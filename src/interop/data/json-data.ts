@@ -2,11 +2,14 @@
 import type { PlainValue } from '../../lab/api/lab-api';
 import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
-import type { JsonDocuments } from './json-documents';
+import { parseJsonDocuments } from './json-documents';
 import { isObject, type Located, readRecords } from './records';
 
 /** Throws LabError `bad-data`. */
-export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): DataFile {
+export function jsonToDataFile(text: string, expectsLines = false): DataFile {
+  rejectLongCollection(text);
+
+  const { isLines, documents, notes } = parseJsonDocuments(text, expectsLines);
   if (isLines) return listToDataFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
   const items = findItemArray(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
@@ -19,6 +22,23 @@ export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): Da
   }));
   if (entries.length === 0) return rejectData('it is empty');
   return fixedLayoutFile('JSON', 'property names', { entries, notes });
+}
+
+/** Counts the members of the outermost array or object, so that millions of them are never parsed. */
+function rejectLongCollection(text: string): void {
+  const opening = /^\s*([[{])/.exec(text)?.[1];
+  if (opening === undefined) return;
+
+  let depth = 0;
+  let members = 1;
+  for (const [token] of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{},]/g)) {
+    if (token === '[' || token === '{') depth++;
+    else if (token === ']' || token === '}') depth--;
+    else if (token === ',' && depth === 1) members++;
+
+    if (depth === 0) return;
+    if (members > MAX_ENTRIES) rejectTooManyEntries(opening === '[' ? 'items' : 'keys');
+  }
 }
 
 /** The fields with which a web API describes one page of a list. */

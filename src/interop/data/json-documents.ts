@@ -2,6 +2,7 @@
 import { errorMessageOf, LabError, thrownMessage } from '../../base/lab-error';
 import { parsesLosslessly } from '../../base/text/json-number';
 import { parseJson, tryParseJson } from '../../base/text/json-text';
+import { filledLines, type Line } from '../../base/text/lines';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { MAX_ENTRIES, rejectData } from './data-file';
 import type { Located } from './records';
@@ -15,11 +16,12 @@ export interface JsonDocuments {
 
 /** Throws LabError `bad-data`. */
 export function parseJsonDocuments(text: string, expectsLines = false, maxLines = MAX_ENTRIES): JsonDocuments {
-  const { exact, notes } = quoteLongNumbers(text);
-  const lines = parseJsonLines(exact, expectsLines, maxLines);
-  if (lines !== undefined) return { isLines: true, documents: lines, notes };
+  const notes: string[] = [];
+  if (isJsonLines(text, expectsLines))
+    return { isLines: true, documents: parseJsonLines(text, maxLines, notes), notes };
+
   try {
-    const { value, lost } = parseJson(exact);
+    const { value, lost } = parseJson(quoteLongNumbers(text, notes));
     if (lost !== undefined) notes.push(`At ${lost.at}, ${lost.what}.`);
     return { isLines: false, documents: [{ location: 'line 1', value }], notes };
   } catch (thrown) {
@@ -40,27 +42,31 @@ export function tryParseExactJson(text: string): PlainValue | undefined {
 export const longNumberNote = (example: string): string =>
   `Numbers that would lose precision, such as ${example}, are read as text.`;
 
-/** Quotes numbers that would lose precision, such as 64-bit database ids. */
-function quoteLongNumbers(text: string): { readonly exact: string; readonly notes: string[] } {
-  const notes: string[] = [];
-  const exact = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (found) => {
+/** Quotes numbers that would lose precision, such as 64-bit database ids, and notes the first in `notes`. */
+function quoteLongNumbers(text: string, notes: string[]): string {
+  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (found) => {
     if (found.startsWith('"') || found.length < 16 || parsesLosslessly(found)) return found;
     notes[0] ??= longNumberNote(found);
     return `"${found}"`;
   });
-  return { exact, notes };
 }
 
-/** Returns undefined for ordinary JSON. JSON Lines has a complete value on the first line, followed by more lines. */
-function parseJsonLines(text: string, expectsLines: boolean, maxLines: number): readonly Located[] | undefined {
-  const lines = text.split(/\r\n|\r|\n/).map((line, i) => ({ line, location: `line ${i + 1}` }));
-  const filled = lines.filter(({ line }) => line.trim() !== '');
-  const [first, second] = filled;
-  if (first === undefined) return undefined;
-  const isLines = isValidJson(first.line) ? expectsLines || second !== undefined : expectsLines && !isValidJson(text);
-  if (!isLines) return undefined;
-  if (filled.length > maxLines) return rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
-  return filled.map(({ line, location }) => {
+/** JSON Lines has a complete value on the first line, followed by more lines. */
+function isJsonLines(text: string, expectsLines: boolean): boolean {
+  const [first, second] = filledLines(text);
+  if (first === undefined) return false;
+  if (second === undefined) return expectsLines;
+  return isValidJson(first.text) || (expectsLines && !isValidJson(text));
+}
+
+function parseJsonLines(text: string, maxLines: number, notes: string[]): readonly Located[] {
+  const lines: Line[] = [];
+  for (const line of filledLines(text))
+    if (lines.push(line) > maxLines) rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
+
+  return lines.map(({ text, number }) => {
+    const line = quoteLongNumbers(text, notes);
+    const location = `line ${number}`;
     const value = tryParseJson(line);
     if (value !== undefined) return { location, value };
 
@@ -73,9 +79,16 @@ function parseJsonLines(text: string, expectsLines: boolean, maxLines: number): 
 export function isJsonOrJsonLines(text: string): boolean {
   if (isValidJson(text)) return true;
 
-  const lines = text.split(/[\r\n]/).filter((line) => line.trim() !== '');
-  const isCutOff = lines.length > 1 && /^\s*[[{]/.test(lines.at(-1) ?? '');
-  return (isCutOff ? lines.slice(0, -1) : lines).every(isValidJson);
+  let validLines = 0;
+  let isCutOff = false;
+  for (const line of filledLines(text)) {
+    if (isCutOff) return false;
+
+    if (isValidJson(line.text)) validLines++;
+    else if (validLines > 0 && /^\s*[[{]/.test(line.text)) isCutOff = true;
+    else return false;
+  }
+  return true;
 }
 
 const isValidJson = (text: string): boolean => tryParseJson(text) !== undefined;

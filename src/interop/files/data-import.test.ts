@@ -229,8 +229,22 @@ it.each<[string, string | Uint8Array, string]>([
   ['damaged JSON', '{"a":1,\n"b":}', 'invalid JSON at line 2, column 5'],
   ['a workbook', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0), 'export it as CSV'],
   ['too many rows', 'a,b\n'.repeat(100_200), 'it has more than 100,000 rows'],
+  ['far too many rows with CRLF', 'a, b\r\n'.repeat(300_000), 'it has more than 100,000 rows'],
+  ['too many lines', '["a",1]\n'.repeat(100_001), 'it has more than 100,000 lines'],
+  ['too many items, without reading on', `[${'["a,b",1],'.repeat(100_001)}?`, 'it has more than 100,000 items'],
+  ['too many keys, without reading on', `{${'"a":{},'.repeat(100_001)}?`, 'it has more than 100,000 keys'],
 ])('the importer rejects %s', async (_what, given, message) => {
   await expect(read(given)).rejects.toThrow(message);
+});
+
+it('the limit of an import counts entries, and not the lines or commas inside them', async () => {
+  const note = 'a,"\n'.repeat(1000);
+  const keys = Array.from({ length: 250 }, (_, i) => `k${i}`);
+  const csv = ['id,note', ...keys.map((key) => `${key},"${note.replaceAll('"', '""')}"`)].join('\n');
+  const json = JSON.stringify(keys.map((key) => [key, note]));
+
+  for (const text of [csv, json])
+    expect(values(await read(text))).toEqual(Object.fromEntries(keys.map((key) => [key, note])));
 });
 
 it('detectFile distinguishes runs, lessons, results and scripts from data', () => {

@@ -84,8 +84,8 @@ const READERS: Readonly<
   Record<Exclude<InputFormat, HistorySource['format']>, (text: string, name: string) => DataFile>
 > = {
   csv: csvToDataFile,
-  json: (text) => jsonToDataFile(parseJsonDocuments(text)),
-  jsonl: (text) => jsonToDataFile(parseJsonDocuments(text, true)),
+  json: (text) => jsonToDataFile(text),
+  jsonl: (text) => jsonToDataFile(text, true),
   couchdb: (text, name) =>
     parseSiblingsResponse(text, name) ??
     parseCouchDbExport(parseResponseBody(text)) ??
