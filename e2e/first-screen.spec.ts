@@ -51,6 +51,27 @@ test('a first visit shows a welcome card and at most 40 controls; controls revea
   await expect(welcome).toBeHidden();
 });
 
+test.describe('the demo’s cluster', () => {
+  const nodeWorkers = (page: Page) => page.workers().filter((worker) => worker.url().includes('node.worker'));
+
+  test.beforeEach(async ({ page }) => {
+    await openPage(page);
+    await expect.poll(() => nodeWorkers(page).length).toBe(10);
+  });
+
+  test('starts before the click, so that the demo needs no further worker', async ({ page }) => {
+    const before = nodeWorkers(page);
+    await page.getByRole('button', { name: 'Watch the demo' }).click();
+    await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('Alice’s cart');
+    expect(nodeWorkers(page).filter((worker) => !before.includes(worker))).toEqual([]);
+  });
+
+  test('stops when the welcome card is closed', async ({ page }) => {
+    await page.getByRole('button', { name: 'Show all controls' }).click();
+    await expect.poll(() => nodeWorkers(page).length).toBe(5);
+  });
+});
+
 test('the steppers appear after the first fault', async ({ page }) => {
   await openQuiet(page);
   await expect(page.getByRole('button', { name: 'Lower R' })).toBeHidden();

@@ -21,6 +21,7 @@ import { type ActiveLesson, attemptsId, attemptsKey, progressNameOf, stepRoute }
 import { advanceRunsTo, keepFromNextCommand, stopNarrator, truncateRun, withMoves } from './lesson-runs';
 import { settleLoad } from './loads';
 import type { Dispatch, Effect, EffectOf } from './messages';
+import { preloadOf } from './preloaded-lesson';
 
 interface ExerciseEffects {
   load(effect: EffectOf<'LoadExercise'>): Promise<boolean>;
@@ -174,36 +175,49 @@ function saveCompletion(lesson: ActiveLesson): void {
 }
 
 /** Resolves and rejects like `openRun`. */
-const loadLesson = (
+function loadLesson(
   { text, step: wanted = 0, attempts = new Map(), hash = '', autoplay = false }: EffectOf<'LoadLesson'>,
   dispatch: Dispatch,
-): Promise<boolean> =>
-  openRuns('lesson', { activity: 'lesson' }, async (replay, signal, control) => {
-    const solved = await withChunkRetry(() => withWork(prepareLesson(text, control)), { signal });
-    const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
+): Promise<boolean> {
+  const preload = wanted === 0 ? preloadOf(text) : undefined;
 
-    let story = solved;
-    for (const [i, { task, run }] of solved.steps.slice(0, step + 1).entries()) {
-      const moves = i === step ? [] : attempts.get(i)?.wasMet && attempts.get(i)?.moves;
-      if (moves && task !== undefined && run === solved.steps[step]?.run)
-        story = await withMoves({ text, story }, i, moves);
-    }
+  return openRuns(
+    'lesson',
+    { activity: 'lesson', isPreloaded: preload !== undefined },
+    async (replay, signal, control) => {
+      const preloaded = preload && (await preload);
+      const prepare = async () => preloaded?.story ?? prepareLesson(text, control);
+      const solved = await withChunkRetry(() => withWork(prepare()), { signal });
+      const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
 
-    const { from: at = labTime(0), run: recording = story.run } = story.steps[step] ?? {};
-    await replay(truncateRun(recording, at), { name: story.here ?? story.title, route: stepRoute({ step, hash }) });
+      let story = solved;
+      for (const [i, { task, run }] of solved.steps.slice(0, step + 1).entries()) {
+        const moves = i === step ? [] : attempts.get(i)?.wasMet && attempts.get(i)?.moves;
+        if (moves && task !== undefined && run === solved.steps[step]?.run)
+          story = await withMoves({ text, story }, i, moves);
+      }
 
-    // Comparison runs use the in-process executor to save CPU. It produces the same trace as Web Workers do.
-    const beside: string[] = [];
-    for (const { title, run } of story.beside)
-      beside.push((await replay(truncateRun(run, at), { name: title, executor: 'in-process' })).id);
+      const { from: at = labTime(0), run: recording = story.run } = story.steps[step] ?? {};
+      await replay(truncateRun(recording, at), {
+        name: story.here ?? story.title,
+        route: stepRoute({ step, hash }),
+        takePreloaded: preloaded?.takeRun,
+      });
 
-    const onShow = (run: string): void => {
-      const lesson = { text, story, run, beside, recording, step, hash, autoplay, attempts };
-      dispatch({ kind: 'LessonOpened', lesson });
-      reportMistakes(solved);
-    };
-    return { at, onShow };
-  });
+      // Comparison runs use the in-process executor to save CPU. It produces the same trace as Web Workers do.
+      const beside: string[] = [];
+      for (const { title, run } of story.beside)
+        beside.push((await replay(truncateRun(run, at), { name: title, executor: 'in-process' })).id);
+
+      const onShow = (run: string): void => {
+        const lesson = { text, story, run, beside, recording, step, hash, autoplay, attempts };
+        dispatch({ kind: 'LessonOpened', lesson });
+        reportMistakes(solved);
+      };
+      return { at, onShow };
+    },
+  );
+}
 
 function reportMistakes({ steps, warnings }: PreparedLesson): void {
   if (warnings.length > 0) toast('This lesson names unknown parts.', { description: warnings.slice(0, 3).join(' ') });

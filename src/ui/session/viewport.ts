@@ -43,7 +43,7 @@ export function readViewport(): Viewport {
     hasSelectedRequest: ui.selectedRequest !== undefined,
     isUntouched: !ui.promptDismissed && selection === undefined,
     hidesStudentText: useTeaching.getState().hidesStudentText,
-    opening: runs.opening?.isRerun === false ? (runs.opening.activity ?? 'laboratory') : undefined,
+    opening: runs.opening?.isQuiet === false ? (runs.opening.activity ?? 'laboratory') : undefined,
   };
 }
 

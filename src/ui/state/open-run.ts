@@ -4,7 +4,7 @@ import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { WorkControl } from '../../course/lessons/narration-client';
 import type { ExecutorName } from '../../lab/api/lab-api';
-import type { PageRunOptions } from '../../lab/browser-session/page-run';
+import type { PageRun, PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
 import type { AutosaveRecord } from '../../lab/runs/saved-runs';
 import { currentHash, onEntryChange } from '../browser/address';
@@ -41,12 +41,16 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor' | 
   readonly record?: AutosaveRecord | undefined;
   /** By default, all of the run's commands. */
   readonly safeCommands?: number;
+  /** Returns the result of `preloadRun`, if that is still open. It replaces the replay. */
+  readonly takePreloaded?: (() => PageRun | undefined) | undefined;
 }
 
 interface OpeningOptions {
   readonly activity?: Activity;
   /** Whether the open lesson is replacing its own run. The page shows no progress for that. */
   readonly isRerun?: boolean;
+  /** Whether the run should open at once. The page then shows progress only if it does not. */
+  readonly isPreloaded?: boolean;
   /** Cancels opening the run when aborted. */
   readonly signal?: AbortSignal;
 }
@@ -164,9 +168,13 @@ export function onSurplusRun(listener: (run: OpenRun) => void): void {
 
 /** Each step of the progress bar costs a layout and a frame. */
 const PROGRESS_STEPS = 25;
+/** How long a preloaded run may take to open before the page shows its progress. */
+const QUIET_MS = 1500;
 
 /** Sets `opening` to a new run and cancels the previous one. The returned `end` clears it and aborts `signal`. */
-function beginOpeningRun(name: string, { activity, isRerun = false, signal: outerSignal }: OpeningOptions) {
+function beginOpeningRun(name: string, options: OpeningOptions) {
+  const { activity, isRerun = false, isPreloaded = false, signal: outerSignal } = options;
+  let isQuiet = isRerun || isPreloaded;
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
   const { signal } = controller;
@@ -174,7 +182,7 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
     const done = Math.floor(exact * PROGRESS_STEPS) / PROGRESS_STEPS;
     const { opening } = useRuns.getState();
     if (signal.aborted || (opening?.cancel === end && opening.done === done && opening.reached === reached)) return;
-    useRuns.setState({ opening: { name, activity, isRerun, done, reached, cancel: end } });
+    useRuns.setState({ opening: { name, activity, isRerun, isQuiet, done, reached, cancel: end } });
   };
   const end = (): void => {
     controller.abort();
@@ -185,7 +193,7 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
     consent ??= new Promise((resolve, reject) => {
       signal.throwIfAborted();
       signal.addEventListener('abort', () => reject(signal.reason));
-      const opening = { name, activity, isRerun, done: 0, cancel: end };
+      const opening = { name, activity, isRerun, isQuiet: isRerun, done: 0, cancel: end };
       const start = (): void => {
         useRuns.setState({ opening });
         resolve();
@@ -194,6 +202,12 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
     });
     return consent;
   };
+  const showProgress = (): void => {
+    const { opening } = useRuns.getState();
+    isQuiet = false;
+    if (opening?.cancel === end) useRuns.setState({ opening: { ...opening, isQuiet } });
+  };
+  if (isPreloaded) setTimeout(showProgress, QUIET_MS);
   report(0);
   previous?.cancel(); // must follow `report`, or `waitUntilNoRunOpening` would see `opening` unset and resolve
   const hash = currentHash();
@@ -202,6 +216,15 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
   outerSignal?.addEventListener('abort', end, { signal });
   if (outerSignal?.aborted === true) end();
   return { signal, report, confirm, end };
+}
+
+const importReplayCode = () =>
+  Promise.all([import('../../lab/browser-session/page-run'), import('../../lab/runs/branch')]);
+
+/** Replays a run without displaying it. The caller must close it, or pass it on as `takePreloaded`. */
+export async function preloadRun(run: Run): Promise<PageRun> {
+  const [{ openPageRun }] = await importReplayCode();
+  return openPageRun(run, { executor: executorFor(undefined) });
 }
 
 async function replayRun(
@@ -217,6 +240,7 @@ async function replayRun(
     mergeMarks,
     record,
     safeCommands = run.commands.length,
+    takePreloaded,
   }: ReplayOptions,
   signal: AbortSignal,
   report: WorkControl['report'],
@@ -224,13 +248,13 @@ async function replayRun(
 ): Promise<Omit<OpenRun, 'activity' | 'origin' | 'isAutosaved'>> {
   count += 1;
   const id = `run ${count}`;
-  const [{ openPageRun }, { matchesParent, describeUnappliedChanges }] = await withChunkRetry(
-    () => Promise.all([import('../../lab/browser-session/page-run'), import('../../lab/runs/branch')]),
-    { signal },
-  );
+  const [{ openPageRun }, { matchesParent, describeUnappliedChanges }] = await withChunkRetry(importReplayCode, {
+    signal,
+  });
   const parent = fork === undefined ? undefined : labOf(fork.run);
   const played = await withChunkRetry(
-    () =>
+    async () =>
+      takePreloaded?.() ??
       openPageRun(run, {
         executor: IS_EMBED ? 'in-process' : executor, // node workers need IndexedDB
         signal,

@@ -70,6 +70,8 @@ interface Opening {
   readonly name: string;
   readonly activity: Activity | undefined;
   readonly isRerun: boolean;
+  /** Whether the page stays as it is, and shows no progress. */
+  readonly isQuiet: boolean;
   /** Replay progress, from 0 to 1. */
   readonly done: number;
   /** The lab time that long work has reached, in words. */

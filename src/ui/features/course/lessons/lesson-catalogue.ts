@@ -7,8 +7,10 @@ import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { currentHash } from '../../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
+import { firstPaint } from '../../../browser/lazy-component';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { startLesson } from '../../../session/commands';
+import { preloadLesson } from '../../../session/preloaded-lesson';
 import { withWork } from '../../../state/load-work';
 import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../../state/routes';
 
@@ -40,6 +42,26 @@ export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<
   // An address with a step, as after a reload, resumes the work. Any other starts afresh.
   const attempts = step === undefined ? undefined : readAttempts({ hash, text });
   return startLesson(text, { step, hash, attempts, autoplay: hash === DEMO_ROUTE });
+}
+
+/** Keeps the demo ready to play while the component is mounted. The work begins when the page has been painted. */
+export function usePreloadedDemo(): void {
+  useEffect(() => {
+    let isMounted = true;
+    let release: (() => void) | undefined;
+
+    const preload = async (): Promise<void> => {
+      await firstPaint;
+      const text = (await withWork(import('../items/lesson-sources'))).LESSON_SOURCES.get('demo');
+      if (isMounted && text !== undefined) release = preloadLesson(text);
+    };
+    preload().catch(() => undefined); // a failed download is retried and reported when the demo is opened
+
+    return () => {
+      isMounted = false;
+      release?.();
+    };
+  }, []);
 }
 
 /** Returns undefined while the lessons load, and an empty list if loading fails. */

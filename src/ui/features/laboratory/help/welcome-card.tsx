@@ -5,9 +5,11 @@ import { mayFocusOnArrival } from '../../../browser/embedding';
 import { Button } from '../../../components/button';
 import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../../../state/routes';
 import { useUiStore } from '../../../state/ui-store';
+import { usePreloadedDemo } from '../../course/lessons/lesson-catalogue';
 
 /** `compact` is for small screens, where the card goes above or beside the ring. */
 export function WelcomeCard({ compact = false }: { readonly compact?: boolean }) {
+  usePreloadedDemo();
   const choose = useUiStore((ui) => ui.choose);
   const uses: readonly Use[] = [
     {
