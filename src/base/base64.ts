@@ -5,9 +5,14 @@ const CHUNK_BYTES = 0x8000;
 export function toBase64(bytes: Uint8Array): string {
   let text = '';
   for (let i = 0; i < bytes.length; i += CHUNK_BYTES)
-    text += String.fromCharCode(...bytes.subarray(i, i + CHUNK_BYTES));
+    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(i, i + CHUNK_BYTES)); // a spread is much slower
   return btoa(text);
 }
 
 /** Throws a DOMException on invalid base64. */
-export const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (each) => each.charCodeAt(0));
+export function fromBase64(text: string): Uint8Array {
+  const binary = atob(text);
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  return bytes;
+}

@@ -74,6 +74,12 @@ export const omitUndefined = <Given extends object>(
 ): { [Field in keyof Given]: Exclude<Given[Field], undefined> } =>
   Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;
 
+/** Compares field by field with `===`. REQUIRES: both objects have the same fields. */
+export function haveEqualFields<Fields extends object>(a: Fields, b: Fields): boolean {
+  for (const field in a) if (a[field] !== b[field]) return false;
+  return true;
+}
+
 /** Evicts the oldest entries of a set or map until at most `limit` remain. */
 export function dropOldest<K>(
   collection: { readonly size: number; keys(): Iterable<K>; delete(key: K): boolean },

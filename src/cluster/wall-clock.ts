@@ -10,6 +10,13 @@ export interface WallClock {
   yieldToEventLoop(): Promise<void>;
 }
 
+interface NodeGlobals {
+  readonly process?: { getBuiltinModule?(name: 'node:timers/promises'): { scheduler: { yield(): Promise<void> } } };
+}
+
+/** In Node, this is much cheaper than a MessageChannel. Unlike `setImmediate`, a test's fake timers leave it alone. */
+const nodeScheduler = (globalThis as NodeGlobals).process?.getBuiltinModule?.('node:timers/promises').scheduler;
+
 export const realClock: WallClock = {
   nowMs: () => performance.now(),
   epochMs: () => Date.now(),
@@ -18,6 +25,8 @@ export const realClock: WallClock = {
     return () => clearTimeout(timer);
   },
   yieldToEventLoop() {
+    if (nodeScheduler !== undefined) return nodeScheduler.yield();
+
     return new Promise((resolve) => {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = () => {

@@ -1,6 +1,6 @@
 // Values: a string, any JSON value, or bytes. They are opaque to the store (rule 1).
 import { ByteWriter } from '../base/byte-writer';
-import { hexOf, textOf, utf8, utf8Length } from '../base/bytes';
+import { hexOf, textOf, utf8Length } from '../base/bytes';
 import { LabError } from '../base/lab-error';
 import { sha256Of } from '../base/sha256';
 
@@ -101,7 +101,7 @@ export function checkKey(key: unknown): asserts key is string {
   if (!isWellFormed(key)) {
     throw new LabError('bad-key', 'A key must be valid Unicode text: this one holds half of a surrogate pair.');
   }
-  const size = utf8(key).length;
+  const size = utf8Length(key);
   if (size > MAX_KEY_BYTES) {
     throw new LabError(
       'bad-key',

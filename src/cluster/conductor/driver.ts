@@ -1,9 +1,10 @@
 // The loop that advances lab time. Each iteration runs queued calls, notifies listeners and resolves finished goals
 // (calls that wait for a condition). It then runs at full speed towards a goal, plays at wall-clock pace, or sleeps.
 
+import { haveEqualFields } from '../../base/collections';
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { isPromise, type MaybePromise } from '../../base/maybe-promise';
+import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import type { WallClock } from '../wall-clock';
 import { isAutoSpeed } from '../wire/auto-speed';
 import type { ConductorListeners, ConductorState } from './conductor-api';
@@ -83,7 +84,7 @@ export class Driver {
   /** Starts the nodes, then the loop. Rejects when the lab cannot be opened. */
   async startNodesAndLoop(): Promise<void> {
     try {
-      await this.#health.watchForStall(Promise.resolve(this.run.open()));
+      await this.#health.watchForStall(this.run.open());
       await this.#notifyListeners();
     } catch (thrown) {
       await this.#shutDown('failed', toLabError(thrown));
@@ -98,7 +99,7 @@ export class Driver {
    */
   runBetweenWindows<T>(work: () => MaybePromise<T>, check: () => MaybePromise<void> = () => {}): Promise<T> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
-    const result = this.#calls.add(check, () => this.#health.watchForStall(Promise.resolve(work())));
+    const result = this.#calls.add(check, () => this.#health.watchForStall(work()));
     this.#wake();
     return result;
   }
@@ -156,7 +157,7 @@ export class Driver {
 
   async #runUnpaced(limit: LabTime): Promise<void> {
     const hasAnyGoalEnded = (): boolean => this.#goals.hasEndedGoal(this.run.now);
-    await this.#health.watchForStall(this.#runSlice(limit, hasAnyGoalEnded));
+    await this.#health.watchForStall(runSteps(this.#runSlice(limit, hasAnyGoalEnded)));
     await this.#notifyListeners();
 
     // An idle cluster simulates a slice in less time than a turn of the event loop and a page update take.
@@ -190,7 +191,7 @@ export class Driver {
       (isAuto && choosePace() !== chosen) || narrated?.lastStop(run.untakenEvents) !== undefined;
     const workersSliceMs = this.#playbackDelayMs(pace) === MAX_TICK_MS ? WORKERS_SLICE_MS : SLICE_MS;
     const slice = this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated, workersSliceMs);
-    const hadMore = await this.#health.watchForStall(slice);
+    const hadMore = await this.#health.watchForStall(runSteps(slice));
     const ranUs = this.run.now - from;
     if (unpaced) this.#pace = ranUs / 1000 / Math.max(0.001, clock.nowMs() - startedMs);
     else this.#pacer.spend(ranUs);
@@ -212,12 +213,12 @@ export class Driver {
   }
 
   // Simulates one time slice, up to lab time `limit` at most. Returns false if no events remain in that slice.
-  async #runSlice(
+  *#runSlice(
     limit: LabTime,
     mustStop: () => boolean,
     narrated?: NarratedPace,
     workersSliceMs = SLICE_MS,
-  ): Promise<boolean> {
+  ): Steps<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
     // End slices at fixed lab-time boundaries, so that the lab time at which a wait ends is independent of CPU speed.
@@ -228,7 +229,7 @@ export class Driver {
       const windowEnd = narrated === undefined ? end : labTime(Math.min(end, narrated.windowEnd(this.run.nextAt)));
       const advancing = this.run.advance(windowEnd);
       if (isPromise(advancing)) sliceMs = workersSliceMs;
-      const more = (isPromise(advancing) ? await advancing : advancing) || windowEnd < end;
+      const more = (isPromise(advancing) ? yield* wait(advancing) : advancing) || windowEnd < end;
       if (!more || mustStop() || this.#calls.count > 0 || this.#health.endError !== undefined) return more;
       if (clock.nowMs() - startedMs >= sliceMs) return more;
     }
@@ -249,7 +250,7 @@ export class Driver {
 
   async #reportState(): Promise<void> {
     const state = this.state();
-    if (this.#reportedState !== undefined && sameState(this.#reportedState, state)) return;
+    if (this.#reportedState !== undefined && haveEqualFields(this.#reportedState, state)) return;
     this.#reportedState = state;
     await this.#ports.listeners.status(state);
   }
@@ -286,6 +287,3 @@ export class Driver {
     });
   }
 }
-
-const sameState = (a: ConductorState, b: ConductorState): boolean =>
-  (Object.keys(a) as (keyof ConductorState)[]).every((field) => a[field] === b[field]);

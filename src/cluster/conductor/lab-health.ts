@@ -1,5 +1,6 @@
 // Tracks whether the lab is open, stalled on an unresponsive node, failed or closed, so that it never hangs silently.
 import { LabError, thrownMessage } from '../../base/lab-error';
+import { isPromise, type MaybePromise } from '../../base/maybe-promise';
 import type { WallClock } from '../wall-clock';
 import type { ConductorState } from './conductor-api';
 
@@ -23,8 +24,12 @@ export class LabHealth {
     this.#ports = ports;
   }
 
-  /** Awaits `pending`. Marks the lab as stalled if that takes too long, and as open again once it settles. */
-  async watchForStall<T>(pending: PromiseLike<T>): Promise<T> {
+  /** Returns `result`. While that is overdue, the lab is marked as stalled. */
+  watchForStall<T>(result: MaybePromise<T>): MaybePromise<T> {
+    return isPromise(result) ? this.#watch(result) : result;
+  }
+
+  async #watch<T>(pending: PromiseLike<T>): Promise<T> {
     const { clock, stallAfterMs, awaited, onStall } = this.#ports;
     const cancel = clock.after(stallAfterMs, () => {
       if (this.phase !== 'open') return;

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
-import { hexOf, utf8 } from '../../base/bytes';
+import { hexOf, textOf, utf8 } from '../../base/bytes';
 import { LabError } from '../../base/lab-error';
 import { sha256Of } from '../../base/sha256';
 import type { Clock } from '../../protocol/versions/clock';
@@ -55,7 +55,13 @@ export function decodeContext(key: string, text: unknown): Clock {
     .sort((a, b) => (a.actor < b.actor ? -1 : 1));
 }
 
-const digestOf = (key: string): string => hexOf(sha256Of(utf8(key)).subarray(0, 8));
+/** A program often reads a key and then writes it, which needs its digest three times. */
+let lastDigest: { readonly key: string; readonly digest: string } | undefined;
+
+function digestOf(key: string): string {
+  if (lastDigest?.key !== key) lastDigest = { key, digest: hexOf(sha256Of(utf8(key)).subarray(0, 8)) };
+  return lastDigest.digest;
+}
 
 function parseToken(encoded: string): z.output<typeof contextSchema> | undefined {
   try {
@@ -72,4 +78,4 @@ const toBase64Url = (text: string): string =>
   toBase64(utf8(text)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
 const fromBase64Url = (encoded: string): string =>
-  new TextDecoder().decode(fromBase64(encoded.replaceAll('-', '+').replaceAll('_', '/')));
+  textOf(fromBase64(encoded.replaceAll('-', '+').replaceAll('_', '/')));

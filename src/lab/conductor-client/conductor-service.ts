@@ -42,7 +42,10 @@ export class ConductorService implements ConductorPort {
   private part: FeedPosition = 0;
   /** Number of events sent to the façade but not yet consumed. */
   private unconsumed = 0;
-  private scheduled = false;
+  /** Whether anything has changed since the last part was sent. */
+  private hasUpdate = false;
+  /** A program that awaits each call may not return to the event loop for long, so it needs only one such flush. */
+  private isFlushScheduled = false;
   private delivered: Promise<void> = Promise.resolve();
 
   private constructor(
@@ -104,13 +107,18 @@ export class ConductorService implements ConductorPort {
 
   private bufferUpdate(add: () => void): void | Promise<void> {
     add();
-    if (!this.scheduled) {
-      this.scheduled = true;
-      void this.ports.clock.yieldToEventLoop().then(() => this.flush());
-    }
+    this.hasUpdate = true;
+    if (!this.isFlushScheduled) void this.flushInNextTask();
     return this.events.length > 0 && this.unconsumed + this.events.length > MAX_PENDING_EVENTS
       ? this.flushAndWait()
       : undefined;
+  }
+
+  private async flushInNextTask(): Promise<void> {
+    this.isFlushScheduled = true;
+    await this.ports.clock.yieldToEventLoop();
+    this.isFlushScheduled = false;
+    if (this.hasUpdate) this.flush();
   }
 
   /**
@@ -123,7 +131,7 @@ export class ConductorService implements ConductorPort {
   }
 
   private flush(): void {
-    this.scheduled = false;
+    this.hasUpdate = false;
     const { events, replies } = this;
     this.events = [];
     this.replies = [];
@@ -135,7 +143,7 @@ export class ConductorService implements ConductorPort {
       this.send(events.slice(start, index), []);
       start = index;
     });
-    this.send(events.slice(start), replies);
+    this.send(start === 0 ? events : events.slice(start), replies);
   }
 
   private send(

@@ -5,7 +5,7 @@ import { describeReason } from '../../base/reasons';
 import type { TimedReply } from '../../cluster/wire/grant';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
-import { unwrapValue, type Value } from '../../protocol/value';
+import type { Value } from '../../protocol/value';
 import { encodeContext } from '../api/context-token';
 import type { OperationResult, PlainValue } from '../api/lab-api';
 
@@ -83,8 +83,10 @@ export class PendingOperations {
 }
 
 /** Callers get a copy, because in-process nodes and the command log share the original. */
-const cloneValue = (value: Value): PlainValue =>
-  value.type === 'string' ? value.text : structuredClone(unwrapValue(value));
+function cloneValue(value: Value): PlainValue {
+  if (value.type === 'string') return value.text;
+  return value.type === 'bytes' ? new Uint8Array(value.bytes) : JSON.parse(JSON.stringify(value.json));
+}
 
 /** Returns the values for the client, or undefined if the request failed. */
 const plainSiblings = ({ siblings, merged }: ClientReply): PlainValue[] | undefined =>

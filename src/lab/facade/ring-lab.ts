@@ -2,7 +2,7 @@
 // clock advances. The conductor, which runs the commands, may be in this thread or in a worker.
 
 import { toBase64 } from '../../base/base64';
-import { append } from '../../base/collections';
+import { append, haveEqualFields } from '../../base/collections';
 import { defaultLink } from '../../base/default-link';
 import { addTime, type LabTime, labTime, messageId, type NodeId, requestId, usFromMs } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -564,7 +564,7 @@ export class RingLab implements ObservableLab {
     this.nodes.applyEvents(own);
     this.ringWarnings.applyEvents(own);
     if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config, own);
-    const changed = JSON.stringify(status) !== JSON.stringify(this.current);
+    const changed = !haveEqualFields<LabStatus>(status, this.current);
     if (this.current.phase !== 'closed') this.current = status;
     this.resumeAt = resumeAt;
     for (const event of own)

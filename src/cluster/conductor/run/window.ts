@@ -83,9 +83,10 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
 
 /** Merges lists that are each in time order. The sort is stable, so on a tie the list with the lower index goes first. */
 export function inTimeOrder<T extends { readonly at: number }>(lists: readonly (readonly T[])[]): readonly T[] {
-  if (lists.length === 1) return lists[0] as readonly T[];
+  const filled = lists.length === 1 ? lists : lists.filter((list) => list.length > 0);
+  if (filled.length <= 1) return filled[0] ?? [];
 
   const all: T[] = [];
-  for (const list of lists) append(all, list); // several times as fast as `flat`
+  for (const list of filled) append(all, list); // several times as fast as `flat`
   return all.sort((a, b) => a.at - b.at);
 }
