@@ -1,3 +1,6 @@
+/** `toLocaleString` is many times slower. */
+const GROUPED = new Intl.NumberFormat('en');
+
 /** Formats a count with its noun: `1 key`, `1,234 keys`. */
 export const countOf = (count: number, one: string): string =>
-  `${count.toLocaleString('en')} ${one}${count === 1 ? '' : 's'}`;
+  `${GROUPED.format(count)} ${one}${count === 1 ? '' : 's'}`;

@@ -20,6 +20,7 @@ export function linksBetween({ nodes, links, cluster }: FactView, a: NodeId, b: 
   if (a === b || cluster.settings === undefined) return [];
 
   const unchanged = defaultLink(cluster.settings, nodes.get(a)?.dc, nodes.get(b)?.dc);
+  if (links.changed.size === 0) return [unchanged, unchanged]; // building the names would slow every request's projection
   return [`${a}>${b}`, `${b}>${a}`].map((direction) => links.changed.get(direction)?.link ?? unchanged);
 }
 

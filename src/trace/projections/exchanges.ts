@@ -77,8 +77,10 @@ function afterSending(exchanges: Exchanges, event: EventOf<'MessageSent'>, view:
   if (asked === undefined || !isOpen(asked.contact)) return exchanges;
 
   const { is, because } = asked.contact;
-  const exchange = {
-    ...asked,
+  const exchange: Exchange = {
+    node: self,
+    contact: asked.contact,
+    at: asked.at,
     hasResponded: asked.hasResponded || !isInterim(type),
     messages: [...asked.messages, id],
   };
@@ -126,8 +128,11 @@ const isOpen = ({ is }: Contact): boolean => is === 'waiting' || is === 'late';
 const awaitedAt = (exchanges: Exchanges, node: NodeId): Exchanges =>
   exchanges.filter((each) => each.node === node && isOpen(each.contact) && !each.hasResponded);
 
+const isBetween = (exchange: Exchange, from: NodeId | undefined, node: NodeId): boolean =>
+  exchange.node === node && exchange.contact.from === from;
+
 const between = (exchanges: Exchanges, from: NodeId | undefined, node: NodeId): Exchange | undefined =>
-  exchanges.find((each) => each.node === node && each.contact.from === from);
+  exchanges.find((each) => isBetween(each, from, node));
 
 const waitingContact = (view: FactView, from: NodeId, node: NodeId): Contact => ({
   is: 'waiting',
@@ -145,17 +150,16 @@ function update(
   because: Hindrance | undefined,
   at: LabTime,
 ): Exchanges {
+  const { node, hasResponded } = exchange;
   const contact = { is, from: exchange.contact.from, because };
-  return withLatest(exchanges, {
-    ...exchange,
-    contact,
-    at,
-    messages: isOpen(contact) ? exchange.messages : NO_MESSAGES,
-  });
+  const messages = isOpen(contact) ? exchange.messages : NO_MESSAGES;
+  return withLatest(exchanges, { node, contact, at, hasResponded, messages });
 }
 
-/** Replaces any earlier exchange of the same two nodes. */
+/** Replaces any earlier exchange of the same two nodes. Most messages of a request pass here, so it is a plain loop. */
 function withLatest(exchanges: Exchanges, latest: Exchange): Exchanges {
-  const earlier = between(exchanges, latest.contact.from, latest.node);
-  return exchanges.filter((each) => each !== earlier).concat(latest);
+  const list: Exchange[] = [];
+  for (const each of exchanges) if (!isBetween(each, latest.contact.from, latest.node)) list.push(each);
+  list.push(latest);
+  return list;
 }

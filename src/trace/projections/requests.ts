@@ -74,7 +74,8 @@ function recordExchanges({ exchanges }: RequestsState, event: LabEvent, whole: C
       const { inFlight, ended } = whole.messages;
       const { id, request } = (event.kind === 'MessageRetimed' ? inFlight.get(event.id) : ended.at(-1)) ?? {};
       const before = request !== undefined && id === event.id && exchanges.get(request);
-      if (before) exchanges.set(request, afterMessageEvent(before, event, whole));
+      const after = before && afterMessageEvent(before, event, whole);
+      if (after && after !== before) exchanges.set(request, after);
       return;
     }
 
