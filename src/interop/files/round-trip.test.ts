@@ -112,6 +112,19 @@ it('importing a key again replaces its value, and the import reports writes that
   await lab.close();
 });
 
+it('an import into a paused lab writes every key, and restores the pause and the speed', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.speed(2);
+  await lab.pause();
+
+  const report = await putEntries(lab, 'phone', await entriesIn(utf8('id,v\na,1\nb,2\n')));
+
+  expect(report).toEqual({ stored: 2, rejected: [] });
+  expect(lab.status()).toMatchObject({ transport: 'paused', speed: 2 });
+  expect(lab.now()).toBeLessThan(1_000_000);
+  await lab.close();
+});
+
 it('a cancelled import sends no more requests', { tags: 'long' }, async () => {
   const lab = await create({}, { seed: 1 });
   const entries = Array.from({ length: 1000 }, (_, i): Entry => ({ location: '', key: `k${i}`, values: [i] }));

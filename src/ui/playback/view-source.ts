@@ -1,5 +1,5 @@
 // Provides one cluster view, live or historical, that all panels share so that they stay consistent. It refreshes at
-// once after a user action, is throttled otherwise, and does not refresh in a hidden browser tab.
+// once after a user action, is throttled otherwise, and does not refresh in a hidden tab or during an import.
 
 import { isLargeCluster } from '../../base/cluster-size';
 import { type LabTime, labTime } from '../../base/ids';
@@ -10,6 +10,7 @@ import { classOf, severityOf } from '../../trace/events/event-class';
 import { isRoutine } from '../../trace/events/routine';
 import type { ClusterView } from '../../trace/views/views';
 import { frameClock } from '../browser/frame-clock';
+import { useIsImporting } from '../state/importing';
 import { useUiStore, type ViewPosition } from '../state/ui-store';
 import { clampPosition, viewAt } from '../state/view-at';
 import { playableUntil } from './rerun-playback';
@@ -75,6 +76,7 @@ export class ViewSource {
     document.addEventListener('visibilitychange', onVisibility);
     const stops = [
       () => document.removeEventListener('visibilitychange', onVisibility),
+      useIsImporting.subscribe((isImporting) => (isImporting ? this.updateFrameClock() : this.refresh())),
       this.lab.on('events', (events) => this.onEvents(events)),
       this.lab.on('status', (status) => this.onStatus(status)),
       this.leader?.on('events', () => this.scheduleRefresh()) ?? (() => undefined),
@@ -152,7 +154,7 @@ export class ViewSource {
   private refresh(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
-    if (document.hidden && this.shown.tick > 0) return;
+    if ((document.hidden || useIsImporting.getState()) && this.shown.tick > 0) return;
     this.refreshedAtMs = performance.now();
     this.pending = 'background';
     this.lastStatus = { ...this.lab.status() };
@@ -176,7 +178,8 @@ export class ViewSource {
     const position = this.displayedPosition();
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
-      const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // under load, there are too many messages to animate
+      const hasTooManyMessages = this.isUnderLoad() || useIsImporting.getState();
+      const moves = transport === 'playing' && phase === 'open' && !hasTooManyMessages;
       frameClock.setSource({
         motion: moves ? 'live' : 'still',
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,

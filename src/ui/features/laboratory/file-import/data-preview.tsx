@@ -26,6 +26,7 @@ import { useCanAct, usePage } from '../../../context/page-context';
 import { toValueInput } from '../../../format/values';
 import { asOneAction } from '../../../state/action-history';
 import { selectKeyAndFillForm } from '../../../state/clients';
+import { useIsImporting } from '../../../state/importing';
 import { useUiStore } from '../../../state/ui-store';
 import { FormatField } from './format-field';
 
@@ -238,6 +239,9 @@ function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: T
 const headerRowOptions = (lastRow: number) =>
   Array.from({ length: lastRow + 1 }, (_, row) => [row, row === 0 ? 'none' : `in row ${row}`] as const);
 
+/** Each step of the progress bar costs a layout and a frame. */
+const PROGRESS_STEPS = 50;
+
 /** Writes imported entries to the cluster. Calls `onStored` only if none was rejected and the user did not cancel. */
 function useBulkPut(client: string, onStored: () => void) {
   const lab = useLab();
@@ -253,8 +257,12 @@ function useBulkPut(client: string, onStored: () => void) {
     setRejected(undefined);
     setDone(0);
     let shownAt = 0;
+    const resumeViews = () => useIsImporting.setState(false);
+    signal.addEventListener('abort', resumeViews);
     const onProgress = (count: number): void => {
-      if (count - shownAt < entries.length / 200) return;
+      // At the user's own speed, which returns after the last put, each put's caption would be waiting to be read.
+      if (count === entries.length) resumeViews();
+      if (count - shownAt < entries.length / PROGRESS_STEPS) return;
       shownAt = count;
       setDone(count);
     };
@@ -264,6 +272,7 @@ function useBulkPut(client: string, onStored: () => void) {
     useUiStore.getState().select({ selectedRequest: undefined });
     if (first !== undefined) selectKeyAndFillForm(first.key);
 
+    useIsImporting.setState(true);
     try {
       const name = `the import of ${countOf(entries.length, 'key')}`;
       const report = await asOneAction(lab, name, () => putEntries(lab, client, entries, { signal, onProgress }));
@@ -280,6 +289,7 @@ function useBulkPut(client: string, onStored: () => void) {
     } catch (thrown) {
       showError(thrown);
     }
+    resumeViews();
     setDone(undefined);
   };
   return { done, rejected, put, cancel: () => controller.current?.abort() };

@@ -22,6 +22,7 @@ import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import type { ClientForm } from '../../../state/client-form';
 import { formOf, KEY_INPUT_ID } from '../../../state/clients';
+import { useIsImporting } from '../../../state/importing';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
@@ -100,10 +101,13 @@ function connect(lab: ObservableLab): () => void {
     }),
     useScreen.subscribe((now, before) => (now.guide === undefined) !== (before.guide === undefined) && tick()),
     useViewChoices.subscribe(tick),
+    useIsImporting.subscribe(tick),
     compactionsOf(lab).subscribe(tick),
   ];
+  let lastStory: StoryView | undefined;
   playback.setStory(() => {
-    const story = readStory(lab, narrator, recording);
+    const story = (useIsImporting.getState() ? lastStory : undefined) ?? readStory(lab, narrator, recording);
+    lastStory = story;
     const following = follows() ? readFollowing() : undefined;
     return { ...story, following, timeReplay: (position) => timeReplay(lab, story.beats, position) };
   }, changeView);
