@@ -1,7 +1,7 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
 // [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
-// `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
+// `demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -9,6 +9,7 @@ import { execaNode } from 'execa';
 import { STAGES } from '../../src/base/view-names';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
+import { measureDemoStart, measureImport } from './job-scenes';
 import { measureLargeRunFor, measureTenThousandNodes, measureThousandNodes } from './large-scenes';
 import { measureBareReplay, measureReopening, measureUndo } from './lecture-scenes';
 import {
@@ -26,8 +27,12 @@ import {
 import { measureLauncher, REPLAY_SCENES } from './replay';
 import { median } from './variants';
 
-/** Rounds of 2,048 requests. Only the longer program exceeds 400,000 trace events, where hashing starts. */
-const PROGRAMS = { '10,240 calls': 5, '24,576 calls': 12 };
+/** The arguments of program-calls.ts. Only the longest program exceeds 400,000 trace events, where hashing starts. */
+const PROGRAMS = {
+  '10,240 calls, 512 at a time': ['5'],
+  '24,576 calls, 512 at a time': ['12'],
+  '5,120 calls, one at a time': ['10', 'awaited'],
+};
 
 const { values } = parseArgs({
   options: {
@@ -77,9 +82,9 @@ async function compareVariants(title: string, variants: Variants, { together = f
   }
 }
 
-async function measureLibraryCalls(checkout: string, rounds: number): Promise<Figures> {
+async function measureLibraryCalls(checkout: string, args: readonly string[]): Promise<Figures> {
   const library = pathToFileURL(join(checkout, 'lib', 'index.js')).href;
-  const { stdout } = await execaNode(join(import.meta.dirname, 'program-calls.ts'), [library, `${rounds}`]);
+  const { stdout } = await execaNode(join(import.meta.dirname, 'program-calls.ts'), [library, ...args]);
   return { 'requests per CPU second': Number(stdout) };
 }
 
@@ -129,16 +134,18 @@ if (wanted.includes('ten-thousand'))
   await compareVariants('10,000 idle nodes at 1×', { current: () => measureTenThousandNodes(checkouts.current) });
 if (wanted.includes('start'))
   await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
+if (wanted.includes('demo')) await compareVariants('Watch the demo', variantPerCheckout(measureDemoStart));
+if (wanted.includes('import')) await compareVariants('An import of 10,000 rows', variantPerCheckout(measureImport));
 if (wanted.includes('scale'))
   await compareVariants('Main thread while playing at 1× with two writes a second', {
     'usual size': () => measureScaledCluster(checkouts.current, 1, views),
     'ten times': () => measureScaledCluster(checkouts.current, 10, views),
   });
 if (wanted.includes('calls'))
-  for (const [name, rounds] of Object.entries(PROGRAMS))
+  for (const [name, args] of Object.entries(PROGRAMS))
     await compareVariants(
-      `A program that makes ${name}, 512 at a time`,
-      variantPerCheckout((checkout) => measureLibraryCalls(checkout, rounds)),
+      `A program that makes ${name}`,
+      variantPerCheckout((checkout) => measureLibraryCalls(checkout, args)),
     );
 if (wanted.includes('replay'))
   for (const [name, scene] of Object.entries(REPLAY_SCENES)) await compareVariants(name, variantPerCheckout(scene));

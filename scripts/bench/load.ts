@@ -22,6 +22,7 @@ const VARIANTS: readonly (readonly [name: string, work: Work])[] = [
   ['built-in load, metrics only', createLoadWork('counts', 600)],
   ['built-in load, fully traced', createLoadWork('all', 100)],
   ['API calls at the same concurrency', sendApiRequests],
+  ['API calls, one at a time', sendAwaitedRequests],
 ];
 
 export async function sendApiRequests(lab: Lab): Promise<number> {
@@ -31,6 +32,17 @@ export async function sendApiRequests(lab: Lab): Promise<number> {
       keys.slice(i, i + CONCURRENCY).map((key, j) => (j % 3 === 0 ? lab.put(key, VALUE) : lab.get(key))),
     );
   return keys.length;
+}
+
+/** Reads and updates keys, and awaits each call before the next. */
+export async function sendAwaitedRequests(lab: Lab): Promise<number> {
+  const updates = CONCURRENCY / 2;
+  for (let i = 0; i < updates; i++) {
+    const key = `key:${(i * 7919) % KEYS}`;
+    const { context } = await lab.get(key);
+    await lab.put(key, { count: i, text: VALUE }, context === undefined ? {} : { context });
+  }
+  return 2 * updates;
 }
 
 export async function benchmarkLoad(rounds: number): Promise<void> {

@@ -17,14 +17,23 @@ interface Bench {
   measure(work: () => Promise<unknown>): Promise<{ wall: number; browser: number; main: number }>;
 }
 
-const SETTLE_MS = 3000;
+export const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 /** The lab time from one view's sample to the next view's. */
 const VISIT_MS = 6000;
 
-export const withBenchPage = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
+const CLOSE_WELCOME = `if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`;
+
+export const withBenchPage = (
+  checkout: string,
+  scene: (bench: Bench) => Promise<Figures>,
+  { isFirstVisit = false } = {},
+): Promise<Figures> =>
   withSite(join(checkout, 'dist'), (address) =>
-    withProfile(async (page) => scene(await createBenchPage(page, address))),
+    withProfile(async (page) => {
+      if (!isFirstVisit) await page.addInitScript(CLOSE_WELCOME);
+      return scene(await createBenchPage(page, address));
+    }),
   );
 
 async function createBenchPage(page: Page, address: string): Promise<Bench> {
@@ -33,7 +42,6 @@ async function createBenchPage(page: Page, address: string): Promise<Bench> {
   if (browser === null) throw new Error('The profile has no browser.');
   const cpuMs = await createCpuMeter(browser);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.addInitScript(`if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`);
   const session = await context.newCDPSession(page);
   await session.send('Performance.enable');
   const readMetrics = async () => {
