@@ -2,6 +2,8 @@
 // quantile is off by at most 1.6 %. Latencies below 64 µs are exact. The library hdr-histogram-js would add 60 kB,
 // gzipped, to every node's worker.
 
+import { countWhile } from './collections';
+
 /** Sample counts, sorted by bucket. Empty buckets are omitted. */
 export type Histogram = readonly (readonly [bucket: number, count: number])[];
 
@@ -32,7 +34,7 @@ function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   let position = 0;
   for (const pair of other) {
     const [bucket, count] = pair;
-    while ((sum[position]?.[0] ?? bucket) < bucket) position++;
+    position = countWhile(sum, (each) => each[0] < bucket, position);
     const same = sum[position];
     if (same?.[0] === bucket) sum[position] = [bucket, same[1] + count];
     else sum.splice(position, 0, pair);

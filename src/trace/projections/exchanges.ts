@@ -26,20 +26,20 @@ export const contactWith = (exchanges: Exchanges | undefined, node: NodeId): Con
 export function afterRequestEvent(exchanges: Exchanges, event: LabEvent, view: FactView): Exchanges {
   const { at } = event;
   const self = event.node as NodeId;
-  const skip = (list: Exchanges, node: NodeId) => begin(list, node, skippedContact(view, self, node), at);
-  const askItself = () => begin(exchanges, self, waitingContact(view, self, self), at);
 
   switch (event.kind) {
     case 'RequestStalled':
       return begin(exchanges, event.via, { is: 'waiting', from: undefined, because: stopOf(view, event.via) }, at);
     case 'NodeSkipped':
-      return skip(exchanges, event.skipped);
+      return skip(exchanges, view, self, event.skipped, at);
     case 'RequestRefused':
-      return event.skipped.reduce((list, { node }) => skip(list, node), exchanges);
+      return event.skipped.reduce((list, { node }) => skip(list, view, self, node, at), exchanges);
     case 'CoordinationStarted':
-      return event.targets.some(({ node }) => node === self) ? askItself() : exchanges;
+      return event.targets.some(({ node }) => node === self) ? askItself(exchanges, view, self, at) : exchanges;
     case 'StorePhaseStarted':
-      return between(exchanges, self, self) && !event.held.includes(self) ? askItself() : exchanges;
+      return between(exchanges, self, self) && !event.held.includes(self)
+        ? askItself(exchanges, view, self, at)
+        : exchanges;
     case 'MessageSent':
       return afterSending(exchanges, event, view);
 
@@ -68,6 +68,12 @@ export function afterRequestEvent(exchanges: Exchanges, event: LabEvent, view: F
   }
 }
 
+const skip = (exchanges: Exchanges, view: FactView, from: NodeId, node: NodeId, at: LabTime): Exchanges =>
+  begin(exchanges, node, skippedContact(view, from, node), at);
+
+const askItself = (exchanges: Exchanges, view: FactView, node: NodeId, at: LabTime): Exchanges =>
+  begin(exchanges, node, waitingContact(view, node, node), at);
+
 function afterSending(exchanges: Exchanges, event: EventOf<'MessageSent'>, view: FactView): Exchanges {
   const { id, to, type, at } = event;
   const self = event.node as NodeId;
@@ -94,6 +100,9 @@ export function afterMessageEvent(
   event: EventOf<'MessageLost' | 'MessageDelivered' | 'MessageRetimed'>,
   view: FactView,
 ): Exchanges {
+  // A delivery is by far the most frequent event, and matters only if the node was down.
+  if (event.kind === 'MessageDelivered' && !exchanges.some(isWithDownNode)) return exchanges;
+
   const exchange = exchanges.find(({ messages }) => messages.includes(event.id));
   if (exchange === undefined) return exchanges;
 
@@ -103,7 +112,7 @@ export function afterMessageEvent(
 
   // If the node was down, it has restarted while the message was on its way.
   if (event.kind === 'MessageDelivered')
-    return contact.because === 'down' ? set(contact.is, delayOf(view, event.from, node)) : exchanges;
+    return isWithDownNode(exchange) ? set(contact.is, delayOf(view, event.from, node)) : exchanges;
 
   if (event.to === node) return set('lost', stopOf(view, node) ?? LOSS_CAUSES[event.because]);
   return set('lost', event.because === 'dead' ? undefined : LOSS_CAUSES[event.because]);
@@ -122,6 +131,8 @@ export function afterStop(
     exchanges,
   );
 }
+
+const isWithDownNode = ({ contact }: Exchange): boolean => contact.because === 'down';
 
 const isOpen = ({ is }: Contact): boolean => is === 'waiting' || is === 'late';
 

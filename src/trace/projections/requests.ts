@@ -383,7 +383,7 @@ function withReplica(
     refusedFor: undefined,
     found: undefined,
   };
-  return [...list, { ...fresh, ...change }];
+  return [...list, Object.assign(fresh, change)];
 }
 
 const msSinceRequestStart = (view: RequestView, at: LabTime): number => (at - view.startedAt) / 1000;

@@ -2,8 +2,9 @@
 
 /** Sets an entry, evicting the oldest if the map is full. An existing key keeps its position. */
 export function setBounded<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
-  if (!map.has(key) && map.size >= limit) map.delete(map.keys().next().value as K);
+  const { size } = map;
   map.set(key, value);
+  if (size >= limit && map.size > size) map.delete(map.keys().next().value as K);
 }
 
 /** Appends a value, evicting the oldest if the list is full. */
