@@ -9,7 +9,11 @@ import { expect, test } from './support/test';
 
 test.use({ simulated: true, viewport: { width: 1366, height: 650 } });
 
-const SPEED_IN_CI: Record<string, string> = { 'read-the-past': 'slowly', 'even-load': 'quickly' };
+const SPEED_IN_CI: Record<string, string> = {
+  'isolated-datacenters': 'quickly',
+  'read-the-past': 'slowly',
+  'even-load': 'quickly',
+};
 
 type Step = (page: Page) => Promise<unknown>;
 
@@ -64,7 +68,10 @@ const power =
 const inMenu =
   (node: string, item: string): Step =>
   async (page) => {
-    await page.getByRole('group', { name: 'Faults' }).getByRole('button', { name: node }).click();
+    await page
+      .getByRole('group', { name: 'Faults' })
+      .getByRole('button', { name: new RegExp(`^${node}`) })
+      .click();
     await page.getByRole('menuitem', { name: item }).click();
   };
 const partition =

@@ -54,23 +54,26 @@ function defaultNode(view: ClusterView, position: number): NodeId | undefined {
 }
 
 /**
- * Returns what the user has chosen, unless that node has been removed. Without a choice, an exercise has `auto`, and a
- * client of a link or a program stays where its latest request entered. A reload ends a program.
+ * Returns what the user has chosen, unless that node has been removed. Without a choice, an exercise has `auto` or
+ * successive regions, and a client of a link or a program stays where its latest request entered. A reload ends a
+ * program.
  */
 export function plugOf(ui: UiState, client: string, view: ClusterView): Plug {
   const { via } = formOf(ui, client);
-  const dc = regionsOf(view).find((each) => viaRegion(each) === via);
-  if (dc !== undefined) return { kind: 'region', dc };
-
+  const position = Math.max(0, ui.clients.indexOf(client));
   const { runs, shown } = useRuns.getState();
   const root = rootRunId(shown);
-  const isExercise = runs.some(({ id, activity }) => id === root && activity === 'exercise');
-  if (via === 'auto' || (via === undefined && isExercise)) return { kind: 'auto' };
+  const isPreset = via === undefined && runs.some(({ id, activity }) => id === root && activity === 'exercise');
+
+  const regions = regionsOf(view);
+  const dc = isPreset ? regions[position % regions.length] : regions.find((each) => viaRegion(each) === via);
+  if (dc !== undefined) return { kind: 'region', dc };
+  if (via === 'auto' || isPreset) return { kind: 'auto' };
 
   const entry = view.requests.entries.get(client);
   const latest = root !== MAIN_RUN || entry?.session === view.cluster.session ? entry?.via : undefined;
   const known = [via === undefined ? undefined : nodeId(via), latest].find((node) => node && isMember(view, node));
-  const node = known ?? defaultNode(view, Math.max(0, ui.clients.indexOf(client)));
+  const node = known ?? defaultNode(view, position);
   return node === undefined ? { kind: 'auto' } : { kind: 'node', node };
 }
 
