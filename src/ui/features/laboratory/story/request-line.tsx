@@ -209,7 +209,10 @@ function Explanation({ request, anomaly }: NotesProps) {
   return (
     <p>
       <span>{problem !== undefined && <GlossaryText skipTabStops text={problem} />} </span>
-      <WhyButton request={request.request} className="min-h-0! pointer-coarse:min-h-11! pointer-coarse:min-w-11" />
+      <WhyButton
+        request={request.request}
+        className={`${problem === undefined ? '' : 'min-h-0!'} pointer-coarse:min-h-11! pointer-coarse:min-w-11`}
+      />
     </p>
   );
 }
