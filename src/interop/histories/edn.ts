@@ -3,16 +3,20 @@ import { parseEDNString } from 'edn-data';
 import { MAX_DEPTH } from '../../base/text/json-text';
 import { rejectData } from '../data/data-file';
 
+/** Matches a string, a comment, a long integer (group 1), or a carriage return or no-break space (group 2). */
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(-?\d{16,})(?=$|[\s,\])}])|([\r\u00a0])/g;
+
 /**
  * Returns the top-level values, or undefined if brackets or quotes are unbalanced. Maps become Maps, sets become Sets,
  * nil becomes null, and keywords, symbols and instants become strings.
  */
 export function parseEdn(text: string): readonly unknown[] | undefined {
-  // The N suffix makes the parser return a BigInt. Otherwise different 64-bit integers could round to the same double.
-  const exact = text.replace(
-    /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(-?\d{16,})(?=$|[\s,\])}])/g,
-    (found, long) => (long === undefined ? found : `${long}N`),
-  );
+  const exact = text.replace(TOKEN, (found, long, space) => {
+    // The N suffix makes the parser return a BigInt. Otherwise two 64-bit integers could round to the same double.
+    if (long !== undefined) return `${long}N`;
+    // The parser ends a comment only at a line feed, and takes a no-break space for a part of a name.
+    return space === undefined ? found : '\n';
+  });
   try {
     // The parser stops silently at a stray closing bracket. Append `:end` to detect whether it read everything.
     const values: unknown = parseEDNString(`[${exact}\n:end]`, {

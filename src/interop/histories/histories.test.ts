@@ -51,6 +51,17 @@ it('a stale-read counterexample is minimised to the read and two writes', () => 
   expect(textsOf(STALE.replaceAll(/^\{/gm, '#jepsen.history.Op{'))).toEqual(all);
 });
 
+it.each([
+  ['a comment that ends in a carriage return', STALE.replace('[7 8]}', '[7 8]} ; fails').replaceAll('\n', '\r')],
+  ['no-break spaces', STALE.replaceAll(':value ', ':value\u00a0')],
+])('an EDN history with %s is read whole', (_, text) => {
+  expect(textsOf(text)).toEqual(textsOf(STALE));
+});
+
+it('an EDN history below a title is rejected, and not taken for a table', () => {
+  expect(() => parse(`Results of run 3\n${STALE}`)).toThrow('entry 1 is not a Jepsen operation');
+});
+
 it('the linearizability checker checks each key separately, and allows that an indeterminate write took effect', () => {
   const text = `{:type :invoke, :process 0, :f :write, :value [a 1]}
 {:type :info, :process 0, :f :write, :value [a 1]}

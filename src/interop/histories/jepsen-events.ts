@@ -34,6 +34,8 @@ const LOGGED_EVENT = new RegExp(
 );
 /** Recognises a jepsen.log by its start-up lines, even if the test failed before any operation ran. */
 const LOG_START = /\bINFO\s.{0,100}\bjepsen\.(?:core|cli)\b/;
+/** Matches a line that begins with the EDN map of an invocation. */
+const EDN_INVOCATION = /^[ \t[(]*(?:#[\w.$]+ ?)?\{(?=:)(?=.*:process\s).*:type\s+:invoke\b/m;
 
 function detectSyntax(text: string): JepsenEvents['syntax'] | undefined {
   const sample = text.slice(0, SAMPLE_CHARACTERS).replace(/^[ \t[(]*;.*/gm, '');
@@ -42,7 +44,9 @@ function detectSyntax(text: string): JepsenEvents['syntax'] | undefined {
     return /"type"\s*:\s*":?invoke"/.test(sample) && /"(?:process|f)"\s*:/.test(sample) ? 'JSON' : undefined;
   if (LOGGED_EVENT.test(text)) return 'jepsen.log';
   if (TEXT_EVENT.test(sample)) return 'text';
-  return LOG_START.test(sample) ? 'jepsen.log' : undefined;
+  if (LOG_START.test(sample)) return 'jepsen.log';
+  // A history below a title or a shell prompt must be rejected as one. Its commas would let it pass for a table.
+  return EDN_INVOCATION.test(sample) ? 'EDN' : undefined;
 }
 
 export const isJepsen = (text: string): boolean => detectSyntax(text) !== undefined;
