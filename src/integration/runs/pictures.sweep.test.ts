@@ -24,11 +24,12 @@ import { Narrator } from '../../ui/features/laboratory/story/narrator';
 import type { OpenView } from '../../ui/features/laboratory/story/open-view';
 import type { Recording } from '../../ui/features/laboratory/story/recorded-views';
 import { storyModel } from '../../ui/features/laboratory/story/story-model';
-import { follow } from '../../ui/playback/focus';
-import { type Focus, type Following, NO_CAPTION, NO_FOCUS } from '../../ui/playback/playback';
+import { firstChoice } from '../../ui/playback/choice';
+import { narrated } from '../../ui/playback/narrated';
+import { type Choice, type Following, NO_CAPTION } from '../../ui/playback/playback';
 import { VISIBLE_PAGE } from '../../ui/playback/testing/simulated-page';
 import { storageNode } from '../../ui/selectors/subject';
-import { eventsBefore } from '../../ui/state/view-at';
+import { eventsBefore, viewAt } from '../../ui/state/view-at';
 import type { Moment } from '../../ui/views/common/moment';
 import { gossipModel } from '../../ui/views/gossip/gossip-model';
 import { layOutGossip } from '../../ui/views/gossip/network-layout';
@@ -53,7 +54,6 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
 
 interface Page {
   readonly lab: ObservableLab;
-  focus: Focus;
   readonly trace: TraceLog;
   readonly narrator: Narrator;
   /** Narrates other views than the open one. */
@@ -80,7 +80,7 @@ function openPage(lab: ObservableLab, inspections = new Map<string, unknown>(), 
   const compactions = new CompactionLoader(lab.trace, { inspect, close: () => undefined });
   const options = { compactions, followsRequests: recording !== undefined };
   const [narrator, onlooker] = [new Narrator(lab.trace, options), new Narrator(lab.trace, options)];
-  return { lab, focus: NO_FOCUS, trace: lab.trace, inspect, compactions, narrator, onlooker, recording };
+  return { lab, trace: lab.trace, inspect, compactions, narrator, onlooker, recording };
 }
 
 async function captionsOf({ narrator, recording, compactions }: Page, key: string | undefined, open: OpenView) {
@@ -89,37 +89,23 @@ async function captionsOf({ narrator, recording, compactions }: Page, key: strin
   return narrator.narrate({ key, open, recording }).beats;
 }
 
-/** Lets playback follow the caption, in the live lab or after a jump to it. Returns the view and its input. */
-function showCaption(
-  page: Page,
-  caption: Beat,
-  beats: readonly Beat[],
-  stage: string,
-  following: Following,
-  isLive: boolean,
-) {
+/** Returns the view and its input for a caption, in the live lab or after a jump to it. */
+function showCaption(page: Page, caption: Beat, beats: readonly Beat[], following: Following, choice?: Choice) {
   const { lab, trace } = page;
-  const { focus } = follow(page.focus, { ...NO_CAPTION, current: caption }, following, {
-    ms: 0,
-    trace,
-    status: { ...lab.status(), transport: 'playing' },
-    page: { ...VISIBLE_PAGE, stage: parseStage(stage) ?? 'ring', position: isLive ? 'live' : caption },
-    story: {
-      beats,
-      steps: beats,
-      outline: beats,
-      length: trace.length,
-      source: page,
-      framing: page,
-      isWatched: false,
-      views: { rulesOf, subjectOfCaption },
-    },
-  });
-  page.focus = focus;
+  const lists = { beats, steps: beats, outline: beats, length: trace.length };
+  const views = { rulesOf, subjectOfCaption };
+  const position = choice === undefined ? caption : 'live';
+  const narrative = {
+    story: { ...lists, source: page, framing: page, isWatched: false, views, following },
+    page: { ...VISIBLE_PAGE, position },
+    caption: { ...NO_CAPTION, current: caption },
+    steppedTo: undefined,
+    choice: choice ?? { view: 'recorded' },
+  } as const;
 
-  const selection = { node: following.choices.node, ...focus.subject };
-  const moment = momentOf(page, { selection, caption }, isLive ? { at: lab.now(), index: trace.length } : caption);
-  return { stage: focus.seen?.stage ?? 'ring', moment };
+  const { stage, subject } = narrated(narrative, following.choices, viewAt(page, position));
+  const playhead = position === 'live' ? { at: lab.now(), index: trace.length } : caption;
+  return { stage, moment: momentOf(page, { selection: subject, caption }, playhead) };
 }
 
 type Shown = Pick<Moment, 'selection'> & { readonly caption: Beat };
@@ -245,8 +231,9 @@ async function undoPut(lab: ObservableLab, key: string): Promise<void> {
   const caption = captions.at(-1);
   assert(caption?.key !== undefined && caption.key !== key);
 
-  const following = { choices: { key }, followsKeys: true, isBranch: true };
-  await expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
+  const following = { choices: { key, stage: 'ring' }, followsKeys: true, isBranch: true } as const;
+  const choice = firstChoice(following, 'chosen', page);
+  await expectPicture(page, 'ring', showCaption(page, caption, captions, following, choice).moment);
   await branch.close();
 }
 
@@ -306,17 +293,18 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     const from = lab.trace.length;
     const open = view.stage === 'merkle' ? { ...view, key } : view;
     views.push({ ...open, at: lab.now(), after: eventsBefore(lab.trace, lab.now(), from) });
-    const earlier = await captionsOf(page, key, open);
+    await captionsOf(page, key, open);
     const acting = action();
-    const following = { choices: { key, node: open.node }, followsKeys: true, isBranch: false };
-    for (const last of earlier.slice(-1)) showCaption(page, last, earlier, open.stage, following, true);
+    const choices = { key, node: open.node, stage: parseStage(open.stage) ?? 'ring' };
+    const following = { choices, followsKeys: true, isBranch: false };
+    // Traffic does not wait for its captions, so its live plot is ahead of them.
+    const choice = open.stage === 'traffic' ? undefined : firstChoice(following, 'chosen', page);
     await acting;
     await lab.runFor(waitMs);
 
     const captions = await captionsOf(page, key, open);
     for (const caption of captions.filter(({ index }) => index > from)) {
-      // Traffic does not wait for its captions, so its live plot is ahead of them.
-      const { stage, moment } = showCaption(page, caption, captions, open.stage, following, open.stage !== 'traffic');
+      const { stage, moment } = showCaption(page, caption, captions, following, choice);
       seen.push(await expectPicture(page, stage, moment));
       said.push({ stage, shown: moment, statements: await statementsAt(page, stage, moment) });
     }
@@ -403,17 +391,16 @@ it.each(sweep({ whole: 20, sample: 2 }))(
     const captions = await captionsOf(page, undefined, { stage: 'ring' });
 
     const recordedView = (caption: Beat) => page.narrator.recordedView(page.recording, caption);
-    const following = { choices: {}, followsKeys: true, isBranch: false, shared: {}, recordedView };
+    const following = {
+      choices: { stage: 'ring' },
+      followsKeys: true,
+      isBranch: false,
+      shared: {},
+      recordedView,
+    } as const;
     const jumps: string[] = [];
     for (const caption of captions.filter(({ kind }) => kind !== 'view-opened')) {
-      const { stage, moment } = showCaption(
-        page,
-        caption,
-        captions,
-        page.focus.seen?.stage ?? 'ring',
-        following,
-        false,
-      );
+      const { stage, moment } = showCaption(page, caption, captions, following);
       jumps.push(await expectPicture(page, stage, moment));
     }
     expect(jumps).toEqual(seen);

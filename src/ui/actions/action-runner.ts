@@ -11,7 +11,7 @@ import { shownExerciseOf } from '../session/session';
 import { useSession } from '../session/store';
 import { asOneAction, noteBeginning, useUndoState } from '../state/action-history';
 import { isOpeningOtherRun, useRuns } from '../state/runs';
-import { useUiStore } from '../state/ui-store';
+import { makeChoice, useUiStore } from '../state/ui-store';
 import { REWINDING } from './undo-choice';
 
 /**
@@ -41,6 +41,7 @@ export const createActionRunner =
   (lab: ObservableLab, onViewingHistory: () => void): ActionRunner =>
   async (act, given = { kind: 'immediate', name: '' }) => {
     if (!mayAct(onViewingHistory)) return undefined;
+    makeChoice(); // a shared run goes on in the view on display
 
     const turn: Turn = typeof given === 'string' ? { kind: 'change', name: given } : given;
     const open = shownExerciseOf(useSession.getState());

@@ -9,7 +9,7 @@ import { clockText } from '../format/numbers';
 import { playbackOf, startPlaying } from '../playback/store';
 import { type OpenRunOptions, openRun } from '../state/open-run';
 import { labOf, useRuns } from '../state/runs';
-import { openDialog, useUiStore } from '../state/ui-store';
+import { makeChoice, openDialog, useUiStore } from '../state/ui-store';
 
 const MAX_NAMED_CHARACTERS = 48;
 
@@ -31,6 +31,7 @@ export async function openBranch(
   const { viewPosition } = useUiStore.getState();
   const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
   const { shown } = useRuns.getState();
+  makeChoice(); // the branch goes on in the view on display
 
   try {
     const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));

@@ -7,14 +7,12 @@ import type { Beat } from '../../trace/story/beat';
 import { toast, withErrorToast } from '../browser/toast';
 import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';
-import { narrated } from '../playback/narrated';
-import type { Subject } from '../playback/playback';
 import { isPausedRecording, useReplay } from '../playback/rerun-playback';
 import { playbackOf } from '../playback/store';
 import { selectKeyAndFillForm } from '../state/clients';
 import { labOf, useRuns } from '../state/runs';
 import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
-import { useUiStore } from '../state/ui-store';
+import { makeChoice, useUiStore } from '../state/ui-store';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 import { openBranch } from './branch-actions';
 
@@ -41,8 +39,8 @@ export function playbackActions(lab: ObservableLab) {
     const hasSummary = useReplay.getState() === 'summary'; // it follows the last caption, and ends a recording
     if (hasSummary && direction === 1) return true;
     if (hasSummary) playback.dispatch({ kind: 'Tick' }); // the story can lag behind a clock that is not paced
-    const { beats, current } = narrated(playback.state);
-    const beat = hasSummary ? beats.at(-1) : neighbour(beats, current, direction);
+    const beats = playback.state.story?.beats ?? [];
+    const beat = hasSummary ? beats.at(-1) : neighbour(beats, playback.state.caption.current, direction);
     if (direction === 1 && currentViewPosition() === 'live') await showNextCaption(lab);
     else if (beat === undefined && direction === -1) toast('This is the start of the story.', { id: PAUSED_TOAST });
     else {
@@ -59,6 +57,7 @@ export function playbackActions(lab: ObservableLab) {
     /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
+      makeChoice();
       playback.dispatch({ kind: 'Toggle' });
     },
     /** Steps forward by the selected step size. In the live view this advances the cluster. */
@@ -103,16 +102,16 @@ export function playbackActions(lab: ObservableLab) {
     },
     setSpeed: (speed: Speed) => playback.dispatch({ kind: 'SetSpeed', speed }),
     goToBeat: (beat: Beat) => goToBeat(lab, beat),
-    /** Lets the user's new choice take the place of the caption's, until the next caption. */
-    releaseSubject: (...fields: readonly (keyof Subject)[]) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
     backToNow: () => goTo('live'),
     /** Leaves a recording for its cluster, and lets that run: from the moment at which it is paused, or else from its end. */
     takeOver: async () => {
-      const key = narrated(playback.state).subject?.key;
+      makeChoice();
+      const key = playback.state.choice.pinned?.subject.key;
       if (!isPausedRecording(useReplay.getState(), currentViewPosition())) goTo('live');
       else if (!(await openBranch(lab, {}))) return;
       else if (key !== undefined) selectKeyAndFillForm(key);
 
+      makeChoice();
       playbackOf(labOf(useRuns.getState().shown) ?? lab).dispatch({ kind: 'Play' });
     },
     /** Pauses the lab and seeks to the start of the retained trace. */

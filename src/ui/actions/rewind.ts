@@ -35,7 +35,7 @@ import {
 import { clearLastResponses, selectKeyAndFillForm } from '../state/clients';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, replaceLab, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { useUiStore } from '../state/ui-store';
+import { makeChoice, useUiStore } from '../state/ui-store';
 import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST } from './undo-choice';
 
 const QUESTION_TOAST = 'undo-question';
@@ -257,6 +257,7 @@ function continueWith(old: ObservableLab, lab: ObservableLab, { history, action 
   const { speed } = old.status();
   const isPlaying = playbackOf(old).state.clock.choice === 'playing';
   setHistory(lab, history);
+  makeChoice(); // a shared run goes on in the view on display
   replace();
 
   // The lab opens paused. It now plays, or with Wait between actions, waits for the next action.

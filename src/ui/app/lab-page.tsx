@@ -9,6 +9,7 @@ import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useLab, useViewSelector } from '../context/lab-context';
+import { useNarration } from '../context/use-narration';
 import { ArrivalFromLesson } from '../features/course/lessons/arrival-from-lesson';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { PlainPlayer } from '../features/laboratory/playback/player';
@@ -100,7 +101,7 @@ function useLabTitle(): string | undefined {
   const lesson = useSession(shownLessonOf);
   const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise.title);
   const run = useRuns((runs) => shownRun(runs)?.name);
-  const stage = useUiStore((ui) => ui.stage);
+  const stage = useNarration((story) => story.stage);
 
   if (lesson !== undefined) {
     const chapter = chapterOf(lesson);

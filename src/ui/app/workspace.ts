@@ -261,9 +261,9 @@ function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>):
 
 function restoreView({ at, responses, ...view }: Workspace['view'], lab: ObservableLab): void {
   const { stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
-  withoutHistoryEntry(() =>
-    useUiStore.setState({ stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest }),
-  );
+  const { choose, select } = useUiStore.getState();
+  withoutHistoryEntry(() => choose({ stage, keptFigure, phoneTab }));
+  select({ selectedKey, selectedNode, selectedRequest });
   for (const { client, request, value } of responses) {
     const read = parseValueInput(value.text, value.type);
     if (read.ok) changeForm(client, (form) => ({ ...form, given: { request, single: read.value } }));

@@ -16,6 +16,7 @@ import { IconButton } from '../components/icon-button';
 import { Menu } from '../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
+import { useNarration } from '../context/use-narration';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { HistoryBanner } from '../features/laboratory/playback/history-banner';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
@@ -130,7 +131,7 @@ function RecordingControls({ hasPanel }: { readonly hasPanel: boolean }) {
 }
 
 function ViewMenu() {
-  const shown = useUiStore((ui) => ui.stage);
+  const shown = useNarration((story) => story.stage);
   return (
     <Menu trigger={<IconButton icon={Eye} label="Choose a view" framed />} align="start">
       {STAGES.map((stage) => (

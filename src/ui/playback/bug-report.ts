@@ -3,10 +3,11 @@
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { serialiseRun } from '../../lab/runs/run-file';
 import { saveJson } from '../browser/download';
-import { captureViewState } from '../state/ui-store';
+import { captureViewState, makeChoice } from '../state/ui-store';
 import { capturePageRun } from './capture';
 
 export async function saveBugReport(lab: ObservableLab): Promise<void> {
+  makeChoice(); // the report gets the view on display
   const run = await capturePageRun(lab, 'Bug report', captureViewState(lab.trace));
   saveJson(serialiseRun(run), 'ringside-bug-report.json');
 }

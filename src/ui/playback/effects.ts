@@ -6,7 +6,7 @@ import { LabError } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { reconnects } from '../../trace/facts/pending-repair';
 import { unreadBeats } from './caption';
-import type { Effect, Input, ViewEffect } from './messages';
+import type { Effect, Input } from './messages';
 import {
   type FeatureHold,
   initialPlayback,
@@ -44,7 +44,6 @@ export class PlaybackRunner {
   private readonly holders = new Set<{ readonly reason: FeatureHold }>();
   private lastActionId = 0;
   private readStory: (() => StoryView) | undefined;
-  private changeView: ((effect: ViewEffect) => void) | undefined;
   /** The present as the last full step saw it. */
   private last: Now;
   private timer: { readonly atMs: number; readonly cancel: () => void } | undefined;
@@ -124,9 +123,8 @@ export class PlaybackRunner {
   }
 
   /** Starts captioning the story that `read` returns, or stops captioning. If `read` throws, only the captions end. */
-  setStory(read: (() => StoryView) | undefined, changeView?: (effect: ViewEffect) => void): void {
+  setStory(read: (() => StoryView) | undefined): void {
     this.readStory = read;
-    this.changeView = changeView;
     this.dispatch({ kind: 'Tick' });
   }
 
@@ -204,13 +202,8 @@ export class PlaybackRunner {
       case 'RejectAction':
         this.takeAction(effect.id)?.reject(new LabError('too-many-requests', effect.message));
         break;
-      case 'FollowSoon':
-        queueMicrotask(() => this.dispatch({ kind: 'Follow' }));
-        break;
-      case 'OpenView':
-      case 'LeaveRecording':
-        this.changeView?.(effect);
-        this.dispatch({ kind: 'Tick' });
+      case 'AwaitGesture':
+        queueMicrotask(() => this.dispatch({ kind: 'GestureEnded' }));
         break;
       case 'Wake':
         this.wakeAt(effect.atMs);

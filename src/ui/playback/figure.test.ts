@@ -7,7 +7,7 @@ import { openSimulatedPage } from './testing/simulated-page';
 async function openPage(config = {}) {
   const page = await openSimulatedPage(config);
   const figures = ['ring'];
-  page.playback.store.subscribe(({ focus }) => focus.figure !== figures.at(-1) && figures.push(focus.figure));
+  page.playback.store.subscribe(() => page.shown().figure !== figures.at(-1) && figures.push(page.shown().figure));
   void page.put('phone', 'pen');
   void page.get('laptop', 'n4');
   await page.pass(15_000);
@@ -44,12 +44,12 @@ it('opens the trees when anti-entropy repairs a wiped node', async () => {
 
 it('keeps a figure under the pointer, and catches up afterwards', async () => {
   const page = await openPage();
-  page.choose({ isFigureHeld: true });
+  page.choose({ heldFigure: 'ring' });
   void page.fault('kill', () => page.lab.kill('n3'));
   await page.pass(30_000);
   expect(page.figures).toEqual(['ring']);
 
-  page.choose({ isFigureHeld: false });
+  page.choose({ heldFigure: undefined });
   await page.pass(0);
   expect(page.figures).toEqual(['ring', 'gossip']);
 });

@@ -1,11 +1,10 @@
 // The inputs and effects of playback's `step`.
 
-import type { Mechanism, Stage } from '../../base/view-names';
 import type { Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
-import type { ViewPosition } from '../state/ui-store';
-import type { FeatureHold, Narration, Subject, Turn } from './playback';
+import type { ChoiceChanges, ViewPosition } from '../state/ui-store';
+import type { FeatureHold, Narration, Turn } from './playback';
 
 /** A lab's playback as it is stored across a reload. `isAutoPaused` marks a pause that was only a hold. */
 export interface SavedPlayback {
@@ -44,18 +43,12 @@ export type Input =
   | { readonly kind: 'SeekCaption' }
   | { readonly kind: 'ShowNextCaption' }
   // Its picture
-  | { readonly kind: 'Follow' }
-  | { readonly kind: 'ReleaseSubject'; readonly fields: readonly (keyof Subject)[] };
-
-export type ViewEffect =
-  | { readonly kind: 'OpenView'; readonly stage: Stage; readonly keptFigure: Mechanism | undefined }
-  /** The recipient of a shared run has chosen a view, so the recorded ones no longer apply. */
-  | { readonly kind: 'LeaveRecording' };
+  | { readonly kind: 'Choose'; readonly changes: ChoiceChanges }
+  | { readonly kind: 'GestureEnded' };
 
 export type Effect =
-  | ViewEffect
-  /** Asks for a `Follow` once the current gesture is over, because one click can change the selection and the playhead. */
-  | { readonly kind: 'FollowSoon' }
+  /** Asks for a `GestureEnded` once the handlers of the current click have run. */
+  | { readonly kind: 'AwaitGesture' }
   /** Its end comes back as `TransportSet`. */
   | { readonly kind: 'SetTransport'; readonly transport: 'playing' | 'paused'; readonly reportsError: boolean }
   | { readonly kind: 'SetSpeed'; readonly speed: Speed }

@@ -10,7 +10,6 @@ import type { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
 import type { CaptionedBeat } from '../../trace/story/captioned-beat';
 import type { ViewPosition } from '../state/ui-store';
-import type { ViewChoices } from '../state/view-choices';
 
 /** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */
 export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair'> & {
@@ -155,21 +154,29 @@ export interface Page {
   readonly isInOtherTab: boolean;
 }
 
-/** What the user has chosen on the page. */
-export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, ViewChoices {
-  /** Counts the times that the user has chosen a key, which may be the selected one again. */
-  readonly keyChoices?: number;
+/** What the user, a lesson's step or a link has selected on the page. */
+export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'> {
+  readonly stage: Stage;
+  readonly keptFigure?: Mechanism | undefined;
+  /** The figure that was open when the pointer or the focus entered it. */
+  readonly heldFigure?: Mechanism | undefined;
   /** The key in the client's form. */
   readonly formKey?: string | undefined;
-  /** Whether one of its fields has the focus, and whether its value has been edited since it was last put. */
-  readonly isFormFocused?: boolean;
-  readonly hasUnsentText?: boolean;
-  readonly keptFigure?: Mechanism | undefined;
-  /** Whether an open figure is under the pointer or has the focus. */
-  readonly isFigureHeld?: boolean;
+  /** Whether one of its fields has the focus, or its value has been edited since it was last put. */
+  readonly isFormInUse?: boolean;
   readonly isSharing?: boolean;
   /** Why?, the ownership panel or a watched request decides the picture. */
   readonly isExplaining?: boolean;
+  readonly step?: StepChoice | undefined;
+}
+
+/** What a lesson's step chooses besides the selection. Its clients may request other keys than it shows. */
+export interface StepChoice {
+  /** While the step plays, the caption's request outranks the selected one. */
+  readonly isPlaying: boolean;
+  /** Whether the step has a picture that would be empty without a key. */
+  readonly needsKey: boolean;
+  readonly figure: Mechanism;
 }
 
 /** What playback needs from the table of views, which loads with the narration. */
@@ -197,29 +204,22 @@ export interface Following {
   readonly recordedView?: ((caption: Beat) => ViewChange | undefined) | undefined;
 }
 
-/** What the caption and the user have put on display. */
-export interface Focus {
-  /**
-   * What the whole screen is about. Its `node`, `peer`, `range` and `pair` are set only where the caption's take the
-   * place of the user's. Undefined while no captions are followed, as in a lesson's steps.
-   */
-  readonly subject: Subject | undefined;
-  /** The figure that the captions have opened in the Overview. */
-  readonly figure: Mechanism;
-  /** Takes the caption's place on the stage, once the user has chosen another key. */
-  readonly keyCaption: string | undefined;
-  /** Takes the caption's place on the stage, while that shows a request which the user has selected. */
-  readonly recalled: { readonly caption: CaptionedBeat | undefined } | undefined;
-  /** The part of the subject that the caption or the user has named. */
-  readonly named: Omit<Subject, 'request'>;
-  /** What was last followed. */
-  readonly seen:
-    | (Choices & { readonly stage: Stage; readonly captionId: number | undefined; readonly isLive: boolean })
-    | undefined;
-  /** The key that the user last selected or typed, and the length of the trace then. Moving through the story ends it. */
-  readonly choice: { readonly key: string; readonly index: number } | undefined;
-  /** The named key when the caption appeared. */
-  readonly keyAtCaption: string | undefined;
+/** The user's last choice, stamped with its place in the story. */
+export interface Choice {
+  /** The key that they last selected or typed, and the length of the trace then. */
+  readonly held?: { readonly key: string; readonly index: number } | undefined;
+  /** What they put on display during this caption. */
+  readonly pinned?: {
+    readonly subject: Subject;
+    readonly captionId: number | undefined;
+    readonly isLive: boolean;
+    /** The key that the caption was shown with, if it names none. */
+    readonly captionKey: string | undefined;
+    /** One click can select a key and then move the playhead. */
+    readonly isInGesture: boolean;
+  };
+  /** In a shared run, a `chosen` view gives way to the `recorded` ones at the next move through history. An `own` one stays. */
+  readonly view: 'chosen' | 'recorded' | 'own';
 }
 
 /** The story as it has been read so far. */
@@ -260,7 +260,7 @@ export interface Playback {
   readonly queue: Queue;
   readonly caption: Caption;
   readonly pictureWait: PictureWait | undefined;
-  readonly focus: Focus;
+  readonly choice: Choice;
   /** The event that the user has just stepped to. The caption describes it in place of the beat. */
   readonly steppedTo: LabEvent | undefined;
   /** The timing with which history replays at the `auto` speed. */
@@ -284,17 +284,6 @@ export const NO_CAPTION: Caption = {
   isSeeking: false,
 };
 
-export const NO_FOCUS: Focus = {
-  subject: undefined,
-  figure: 'ring',
-  recalled: undefined,
-  keyCaption: undefined,
-  named: {},
-  seen: undefined,
-  choice: undefined,
-  keyAtCaption: undefined,
-};
-
 /** The first step adds the holds that the page calls for. */
 export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => ({
   clock: {
@@ -312,7 +301,7 @@ export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => (
   queue: { actions: [], wait: undefined, reconnectedAt: undefined },
   caption: NO_CAPTION,
   pictureWait: undefined,
-  focus: NO_FOCUS,
+  choice: { view: 'chosen' },
   steppedTo: undefined,
   tempo: undefined,
   pace: {

@@ -6,9 +6,10 @@ import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { hasWorkUnderWay } from '../../trace/facts/request-progress';
 import { mainEventBefore } from '../state/view-at';
 import * as captions from './caption';
+import { choose, expireChoice, firstChoice } from './choice';
 import * as clocks from './clock';
-import * as focuses from './focus';
 import type { Effect, Input } from './messages';
+import { displacingKey } from './narrated';
 import * as paces from './pace';
 import { followPicture, MAX_PICTURE_WAIT_MS } from './picture-wait';
 import {
@@ -17,7 +18,6 @@ import {
   hasEnded,
   isReplaying,
   type Narration,
-  NO_FOCUS,
   NOT_FOLLOWING,
   type Now,
   type Playback,
@@ -26,7 +26,7 @@ import {
 } from './playback';
 import * as queues from './queue';
 
-const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Follow'];
+const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Choose', 'GestureEnded'];
 
 export function step(state: Playback, input: Input, now: Now): { state: Playback; effects: readonly Effect[] } {
   if (input.kind === 'EventsArrived') {
@@ -41,7 +41,7 @@ export function step(state: Playback, input: Input, now: Now): { state: Playback
   transition.chooseCaption();
   transition.followPlayhead(state);
   transition.advanceQueue();
-  transition.followCaption(input);
+  transition.followChoice(state);
   transition.decideHolds();
   transition.sendPace();
   transition.sendTransport(input.kind === 'Play' || input.kind === 'Toggle');
@@ -79,7 +79,6 @@ class Transition {
     const { state, now } = this;
     switch (input.kind) {
       case 'Tick':
-      case 'Follow':
       case 'UserActive':
       case 'TransportSet':
         break;
@@ -142,8 +141,13 @@ class Transition {
       case 'ShowNextCaption':
         this.showNextCaption();
         break;
-      case 'ReleaseSubject':
-        state.focus = focuses.release(state.focus, input.fields);
+      case 'Choose':
+        state.choice = choose(state, input.changes, now);
+        this.effects.push({ kind: 'AwaitGesture' });
+        break;
+      case 'GestureEnded':
+        if (state.choice.pinned?.isInGesture)
+          state.choice = { ...state.choice, pinned: { ...state.choice.pinned, isInGesture: false } };
         break;
       default:
         assertUnreachable(input);
@@ -197,8 +201,11 @@ class Transition {
     state.pace = { ...state.pace, follow: NOT_FOLLOWING };
     if (state.clock.advancesTo === 'next-action') state.clock = { ...state.clock, advancesTo: undefined };
 
-    if (this.isPaced && clocks.isRunning(state.clock)) state.caption = captions.overtake(state.caption, now);
-    else if (!state.caption.isSeeking) state.caption = captions.skipToEnd(now);
+    if (this.isPaced && clocks.isRunning(state.clock)) {
+      // Bad news that the user's key has displaced does not come back when it is overtaken.
+      if (state.choice.held !== undefined && state.choice.pinned === undefined) state.choice = choose(state, {}, now);
+      state.caption = captions.overtake(state.caption, now);
+    } else if (!state.caption.isSeeking) state.caption = captions.skipToEnd(now);
     this.effects.push({ kind: 'StartAction', id });
   }
 
@@ -232,9 +239,9 @@ class Transition {
     const { state, now } = this;
     const [beat, following] = captions.unreadBeats(state.caption, now);
     state.caption = { ...state.caption, isSeeking: false };
-    state.focus = { ...state.focus, choice: undefined };
     if (beat === undefined) return;
 
+    state.choice = { view: state.choice.view };
     this.setLiveCaption(captions.show(state.caption, beat, now));
     if (this.isPaced && beat.messages.length > 0 && following === undefined && !clocks.isRunning(state.clock))
       state.clock = { ...state.clock, advancesTo: 'end-of-caption' };
@@ -296,28 +303,17 @@ class Transition {
       state.steppedTo = index === undefined || index === current?.index ? undefined : mainEventBefore(now, index);
   }
 
-  followCaption({ kind }: Input): void {
+  followChoice(before: Playback): void {
     const { state, now } = this;
     const following = now.story?.following;
-    if (following === undefined || !now.page.isDisplayed) {
-      state.focus = NO_FOCUS;
-      return;
-    }
+    if (following === undefined) return;
 
-    if (focuses.isOutdated(state.focus, state.caption, following, now)) {
-      if (kind !== 'Follow') {
-        this.effects.push({ kind: 'FollowSoon' });
-        return;
-      }
-      const { focus, effects } = focuses.follow(state.focus, state.caption, following, now);
-      state.focus = focus;
-      this.effects.push(...effects);
-    }
-
-    state.focus = focuses.withSubject(state.focus, state.caption, now);
+    if (before.story?.following === undefined) state.choice = firstChoice(following, state.choice.view, now);
+    state.choice = expireChoice(state, before);
 
     // The clock does not wait for a caption that the user's key has displaced.
-    if (state.focus.keyCaption !== undefined && now.page.position === 'live' && state.caption.readAtMs > now.ms) {
+    const isAwaited = now.page.position === 'live' && state.caption.readAtMs > now.ms;
+    if (isAwaited && !state.choice.pinned?.isInGesture && displacingKey(state, following.choices) !== undefined) {
       state.caption = { ...state.caption, readAtMs: now.ms };
       this.effects.push({ kind: 'Wake', atMs: now.ms });
     }

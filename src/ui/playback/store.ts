@@ -12,6 +12,7 @@ import { labOf, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { PlaybackRunner } from './effects';
+import { type OpenStage, recordedViewOf, viewOf } from './narrated';
 import type { FeatureHold, Page, Playback } from './playback';
 import { setReplay } from './replay';
 
@@ -26,15 +27,26 @@ const runners = new WeakMap<ObservableLab, PlaybackRunner>();
 
 const displayedLab = (): ObservableLab | undefined => labOf(useRuns.getState().shown);
 
+/** Returns the view on display. In a shared run, it can differ from the one in the UI store. */
+export function shownView(): Required<OpenStage> {
+  const lab = displayedLab();
+  return viewOf(lab && runners.get(lab)?.state, useUiStore.getState());
+}
+
+const viewListeners = new Set([onPageChange]);
+
+/** Calls the listener whenever a shared run gets to another of its views, until the page closes. */
+export const watchRecordedView = (listener: () => void): void => void viewListeners.add(listener);
+
 function pageFor(lab: ObservableLab): Page {
-  const { viewPosition, stage, dialog, waitsBetweenActions } = useUiStore.getState();
+  const { viewPosition, dialog, waitsBetweenActions } = useUiStore.getState();
   const isDisplayed = displayedLab() === lab;
   const isInOtherTab = lab.narrate === undefined;
 
   return {
     isDisplayed,
     position: isDisplayed ? viewPosition : 'live',
-    stage,
+    stage: shownView().stage,
     isTabHidden: HAS_DOCUMENT && document.hidden,
     isCovered: dialog === 'resolve',
     isPictureLoading: isDisplayed && useLoadingPictures.getState() > 0,
@@ -60,6 +72,10 @@ export function playbackOf(lab: ObservableLab): PlaybackRunner {
     showError,
   });
   runners.set(lab, runner);
+  runner.store.subscribe((now, before) => {
+    if (now.story === before.story || shallow(recordedViewOf(now), recordedViewOf(before))) return;
+    for (const listener of viewListeners) listener();
+  });
   return runner;
 }
 

@@ -3,9 +3,9 @@
 import type { RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { Beat } from '../../trace/story/beat';
-import type { ClusterView, KeyView, RequestView } from '../../trace/views/views';
+import type { ClusterView, KeyView } from '../../trace/views/views';
 import { isLoaded } from '../selectors/subject';
-import type { Subject } from './playback';
+import type { StepChoice, Subject } from './playback';
 
 /** Above this many events, a key is not switched automatically, because each switch rescans the trace. */
 const LONG_TRACE = 20_000;
@@ -18,14 +18,37 @@ interface SubjectSources {
   readonly selectedRequest?: RequestId | undefined;
   /** The key in the client's form, which an unused cluster shows. */
   readonly formKey?: string | undefined;
+  readonly step?: StepChoice | undefined;
+  /** The request of the latest caption that had one. A lesson falls back on it. */
+  readonly lastNarrated?: RequestId | undefined;
   /** What was shown last. Under traffic it stays. */
   readonly previous?: Subject | undefined;
 }
 
-/** The request is always one for the key. */
+/**
+ * The request is the caption's, or else the selected one, or else the latest that was sent by hand. Outside a lesson, it
+ * is always one for the key.
+ */
 export function subjectIn(view: ClusterView, sources: SubjectSources): Pick<Subject, 'key' | 'request'> {
-  const key = sources.key ?? defaultKey(view, sources);
-  return { key, request: requestFor(view, key, sources)?.request };
+  const { caption, selectedRequest, step, lastNarrated, previous } = sources;
+  const key = sources.key ?? (step === undefined ? defaultKey(view, sources) : undefined);
+  const requests = [...view.requests.recent.values()].filter((request) => step !== undefined || request.key === key);
+  const withId = (id: RequestId | undefined) => requests.find(({ request }) => request === id);
+
+  // A read repair names no request, but belongs to the get that caused it.
+  const narrated =
+    caption?.topic === 'read-repair' && caption.request === undefined && step === undefined
+      ? requests.findLast(({ op, startedAt }) => op === 'get' && startedAt <= caption.at)
+      : withId(caption?.request);
+  const selected = withId(selectedRequest);
+  const named = step?.isPlaying === false ? (selected ?? narrated) : (narrated ?? selected);
+  const byHand = requests.findLast(({ request }) => !isLoadRequest(request));
+  const earlier = step === undefined ? (byHand ?? withId(previous?.request)) : withId(lastNarrated);
+
+  return {
+    key: key ?? named?.key ?? (step?.needsKey ? defaultKey(view, {}) : undefined),
+    request: (named ?? earlier ?? requests.at(-1))?.request,
+  };
 }
 
 function defaultKey(view: ClusterView, { caption, formKey, previous }: SubjectSources): string | undefined {
@@ -56,41 +79,4 @@ function notableKey({ versions, requests }: ClusterView, preferred: string | und
   const hasSiblings = ({ holders }: KeyView) => [...holders.values()].some(({ holds }) => holds.length > 1);
   const replicasDiffer = ({ holders }: KeyView) => new Set([...holders.values()].map(({ holds }) => holds[0])).size > 1;
   return (keys.find(hasSiblings) ?? keys.find(replicasDiffer) ?? keys[0])?.key;
-}
-
-/** Returns the caption's request, or else the selected one, or else the latest that was sent by hand. */
-function requestFor(view: ClusterView, key: string | undefined, sources: SubjectSources): RequestView | undefined {
-  const { caption, selectedRequest, previous } = sources;
-  const ofKey = [...view.requests.recent.values()].filter((request) => request.key === key);
-  const withId = (id: RequestId | undefined) => ofKey.find(({ request }) => request === id);
-
-  // A read repair names no request, but belongs to the get that caused it.
-  const narrated =
-    caption?.topic === 'read-repair' && caption.request === undefined
-      ? ofKey.findLast(({ op, startedAt }) => op === 'get' && startedAt <= caption.at)
-      : withId(caption?.request);
-  const byHand = ofKey.findLast(({ request }) => !isLoadRequest(request));
-  return narrated ?? withId(selectedRequest) ?? byHand ?? withId(previous?.request) ?? ofKey.at(-1);
-}
-
-interface StepSources extends Pick<SubjectSources, 'key' | 'caption' | 'selectedRequest'> {
-  /** The request of the latest caption that had one. */
-  readonly lastNarrated: RequestId | undefined;
-  readonly isPlaying: boolean;
-  /** Whether the step has a picture that would be empty without a key. */
-  readonly needsKey: boolean;
-}
-
-/** In a lesson, the step's `show` has made the selection. Its clients may also request other keys than it shows. */
-export function subjectOfStep(view: ClusterView, sources: StepSources): Pick<Subject, 'key' | 'request'> {
-  const { caption, selectedRequest, lastNarrated, isPlaying, needsKey } = sources;
-  const { recent } = view.requests;
-  const firstKnown = (...ids: readonly (RequestId | undefined)[]) =>
-    ids.flatMap((id) => (id && recent.get(id)) ?? []).at(0);
-
-  const named = firstKnown(isPlaying ? caption?.request : undefined, selectedRequest, caption?.request);
-  return {
-    key: sources.key ?? named?.key ?? (needsKey ? defaultKey(view, {}) : undefined),
-    request: (named ?? firstKnown(lastNarrated) ?? [...recent.values()].at(-1))?.request,
-  };
 }

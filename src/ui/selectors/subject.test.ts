@@ -1,40 +1,61 @@
 // What the views single out, above all in the course: the node and the key that each step's text names.
 import { describe, expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../base/ids';
+import { type LabTime, type NodeId, nodeId } from '../../base/ids';
 import { CHAPTERS } from '../../course/content/lessons/chapters';
 import { LESSONS } from '../../course/content/lessons/index';
 import { validateLesson } from '../../course/lessons/lesson';
-import { type NarratedShow, narrateLesson } from '../../course/lessons/narrate-lesson';
+import { narrateLesson } from '../../course/lessons/narrate-lesson';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
+import type { Run } from '../../lab/runs/run-file';
 import { beatsOf } from '../../trace/story/story';
 import type { ClusterView } from '../../trace/views/views';
+import { nodesInView } from '../context/nodes';
+import { currentChoices } from '../context/use-narration';
+import { narrated } from '../playback/narrated';
+import { NO_CAPTION, type Subject } from '../playback/playback';
+import { VISIBLE_PAGE } from '../playback/testing/simulated-page';
+import { currentScene, stepChoiceOf } from '../session/active-lesson';
+import { showScene } from '../state/lesson-scene';
+import type { Moment } from '../views/common/moment';
+import { gossipModel } from '../views/gossip/gossip-model';
 import { storageSubject } from '../views/storage/storage-model';
 import { gossipSender, gossipSubject } from './gossip-subject';
 import { latestRepair, storageNode } from './subject';
 
-const stateOf = ({ config: settings }: ObservableLab, view: ClusterView, at: number) => ({
+const stateOf = (lab: ObservableLab, view: ClusterView, at: LabTime) => ({
   view,
   at,
-  settings,
-  nodes: view.nodes.size > 0 ? [...view.nodes.keys()] : settings.nodes.map(({ id }) => id),
+  settings: lab.config,
+  nodes: nodesInView(view, lab),
 });
 
-/** Returns the nodes and the key that a step's picture singles out. */
-function singledOut(state: ReturnType<typeof stateOf>, show: NarratedShow = {}) {
-  const { view } = state;
-  const selected = { node: show.node, key: show.key ?? (show.request && view.requests.recent.get(show.request)?.key) };
-  const highlighted = (show.highlight ?? []).flatMap((part) => /^node:(.*)/.exec(part)?.[1] ?? []);
+/** Opens a step as the page does, and returns the input of its view's model. */
+function momentOfStep(lab: ObservableLab, lesson: Parameters<typeof currentScene>[0], run: Run, at: LabTime): Moment {
+  showScene(currentScene(lesson), run, at);
 
-  let node = selected.node;
-  if (show.stage === 'gossip') node = gossipSubject(state, selected)?.subject;
-  if (show.stage === 'storage') node = storageNode(state, selected, true);
-  const moment = { view, selection: selected, caption: undefined };
-  const key =
-    show.stage === 'storage' && node
-      ? storageSubject(moment, node, { followsGets: true }).key || undefined
-      : selected.key;
-  return { node, nodes: [...highlighted, ...(node === undefined ? [] : [node])], key };
+  const state = stateOf(lab, lab.trace.at(at), at);
+  const page = { ...VISIBLE_PAGE, position: { at } };
+  const narrative = {
+    story: undefined,
+    page,
+    caption: NO_CAPTION,
+    steppedTo: undefined,
+    choice: { view: 'chosen' },
+  } as const;
+  const { subject } = narrated(narrative, { ...currentChoices(), step: stepChoiceOf(lesson) }, state.view);
+  return { ...state, trace: lab.trace, index: lab.trace.indexAfter(at), selection: subject, caption: undefined };
+}
+
+/** Returns the node and the key that the view's own model draws. */
+function drawnIn(stage: string, moment: Moment): Subject {
+  const { selection } = moment;
+  if (stage === 'gossip') return { ...selection, node: gossipModel(moment)?.focus.subject };
+
+  const node = stage === 'storage' ? storageNode(moment, selection, true) : undefined;
+  return node === undefined
+    ? selection
+    : { node, key: storageSubject(moment, node, { followsGets: true }).key || undefined };
 }
 
 /** The node that each step follows, where its text names several. */
@@ -45,26 +66,30 @@ const FOLLOWED: Readonly<Record<string, readonly string[]>> = {
 const LISTED = CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]);
 
 it.each(LISTED)('each picture of %s singles out what its step names', { tags: 'long' }, async (name) => {
-  const { steps } = await narrateLesson(validateLesson(LESSONS.find((lesson) => Object(lesson).name === name)));
+  const story = await narrateLesson(validateLesson(LESSONS.find((lesson) => Object(lesson).name === name)));
   const labs = new Map<unknown, ObservableLab>();
   const followed: (NodeId | undefined)[] = [];
 
-  for (const [i, { run, from, to, say, ask, task, show, problem }] of steps.entries()) {
+  for (const [i, { run, from, to, say, ask, task, problem }] of story.steps.entries()) {
     if (problem !== undefined) continue; // a problem has a figure of its own
 
     const lab = labs.get(run) ?? (await replay(run));
     labs.set(run, lab);
     const opening = `${task?.prompt ?? ''} ${ask?.question ?? ''}`;
     const phases = [
-      { at: from, text: opening, shown: ask?.show ?? show },
-      { at: to, text: `${opening} ${say}`, shown: show },
-    ];
+      { at: from, text: opening, phase: ask === undefined ? 'playing' : 'asking' },
+      { at: to, text: `${opening} ${say}`, phase: 'finished' },
+    ] as const;
 
-    for (const { at, text, shown } of phases) {
-      const state = stateOf(lab, lab.trace.at(at), at);
-      const { node, nodes, key } = singledOut(state, shown);
+    for (const { at, text, phase } of phases) {
+      const lesson = { story, step: i, phase };
+      const { stage, highlight } = currentScene(lesson);
+      const moment = momentOfStep(lab, lesson, run, at);
+      const { node, key } = drawnIn(stage, moment);
+      const nodes = highlight.flatMap((part) => /^node:(.*)/.exec(part)?.[1] ?? []).concat(node ?? []);
+
       const words = text.split(/[^\w-]+/);
-      const namedNodes = state.nodes.filter((each) => words.includes(each));
+      const namedNodes = moment.nodes.filter((each) => words.includes(each));
       const namedKeys = [...lab.view('versions').keys()].filter((each) => text.includes(`“${each}”`));
 
       const where = `step ${i + 1}: ${text}`;

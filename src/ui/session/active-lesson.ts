@@ -5,9 +5,10 @@ import type { NarratedStep } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
 import type { Move } from '../../course/lessons/task-schema';
 import type { Run } from '../../lab/runs/run-file';
+import type { StepChoice } from '../playback/playback';
 import { assignedLessonName } from '../state/course-progress';
 import { useOwner } from '../state/enrolments';
-import { type Scene, sceneOf } from '../state/lesson-scene';
+import { highlightedFigure, type Scene, sceneOf } from '../state/lesson-scene';
 import { parseBackRoute } from '../state/routes';
 
 /** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
@@ -77,7 +78,16 @@ export const endsInLaboratory = (lesson: ActiveLesson): boolean =>
 
 export const isLessonFinished = ({ step, story }: ActiveLesson): boolean => step >= story.steps.length;
 
-export const currentScene = ({ story, step, phase }: ActiveLesson): Scene => sceneOf(story, step, phase === 'asking');
+type LessonPlace = Pick<ActiveLesson, 'step' | 'phase'> & { readonly story: Pick<PreparedLesson, 'steps'> };
+
+export const currentScene = ({ story, step, phase }: LessonPlace): Scene => sceneOf(story, step, phase === 'asking');
+
+export function stepChoiceOf(lesson: LessonPlace): StepChoice {
+  const scene = currentScene(lesson);
+  const figure = highlightedFigure(scene) ?? 'ring';
+  const needsKey = [scene.stage, scene.tab, scene.view, figure].includes('versions');
+  return { isPlaying: lesson.phase === 'playing', needsKey, figure };
+}
 
 /** Returns the ids of the comparison runs that the current step shows. */
 export const visibleComparisonRuns = (active: ActiveLesson): readonly string[] =>

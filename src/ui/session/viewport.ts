@@ -2,6 +2,7 @@
 
 import { IS_EMBED } from '../browser/embedding';
 import { isRecording, useReplay } from '../playback/rerun-playback';
+import { shownView, watchRecordedView } from '../playback/store';
 import { datacenterNames } from '../selectors/datacenters';
 import { labOf, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
@@ -36,7 +37,7 @@ export function readViewport(): Viewport {
     isLow: LOW?.matches === true && !IS_EMBED, // an embed has its own layout
     isEmbed: IS_EMBED,
     hasRegions: datacenterNames(labOf(runs.shown)?.config ?? {}).length > 1,
-    stage: ui.stage,
+    stage: shownView().stage,
     isStageTab: ui.phoneTab === 'ring',
     isWatching: ui.watched !== undefined,
     isRecording: isRecording(useReplay.getState()),
@@ -50,6 +51,7 @@ export function readViewport(): Viewport {
 /** Calls `listener` whenever the viewport may have changed, until the page closes. */
 export function watchViewport(listener: () => void): void {
   for (const store of [useUiStore, useRuns, useTeaching, useReplay]) store.subscribe(listener);
+  watchRecordedView(listener);
   for (const query of [LOW, ...Object.values(DEFAULT_BREAKPOINTS), ...Object.values(PROJECTOR_BREAKPOINTS)])
     query?.addEventListener('change', listener);
 }

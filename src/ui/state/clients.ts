@@ -11,11 +11,18 @@ import {
   withKey,
   withoutResponses,
 } from './client-form';
-import { type UiState, useUiStore } from './ui-store';
+import { makeChoice, type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
 export const KEY_INPUT_ID = 'client-key';
 const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', 'robot'] as const;
+
+export function isFormField(element: EventTarget | null | undefined): boolean {
+  if (!element) return false;
+
+  const isField = element instanceof HTMLInputElement || element instanceof HTMLTextAreaElement;
+  return isField && element.form?.elements.namedItem(KEY_INPUT_ID) instanceof HTMLInputElement;
+}
 
 export const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
 
@@ -28,8 +35,10 @@ export function formOptions(client: string | undefined, op: Operation) {
 }
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
-  const { forms, choose } = useUiStore.getState();
-  choose({ forms: new Map(forms).set(client, change(formOf(useUiStore.getState(), client))) });
+  const ui = useUiStore.getState();
+  const form = change(formOf(ui, client));
+  if (client === ui.client && form.key !== formOf(ui, client).key) makeChoice({ formKey: form.key });
+  ui.choose({ forms: new Map(ui.forms).set(client, form) });
 }
 
 /** Called when switching clusters, because the old cluster's responses do not apply to the new one. */

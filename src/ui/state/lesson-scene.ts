@@ -1,7 +1,7 @@
 // What a lesson step shows. It depends only on the step, not on how the student reached it.
 
 import type { LabTime, RequestId } from '../../base/ids';
-import { parseStage, STAGE_NAMES } from '../../base/view-names';
+import { type Mechanism, parseStage, STAGE_NAMES } from '../../base/view-names';
 import type { LessonPanel, LessonStage } from '../../course/lessons/lesson-schema';
 import type { NarratedShow } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
@@ -32,13 +32,27 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
 }
 
 /** Returns what the step shows. Omits the step's highlight until the learner responds, so as not to give away the answer. */
-export function sceneOf({ steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
+export function sceneOf({ steps }: Pick<PreparedLesson, 'steps'>, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const additions = DIAGRAM_PARTS.additions.filter((part) => show?.highlight?.includes(part));
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: additions }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
   return { ...chosen, stage, panels, highlight };
 }
+
+/** A step that highlights one of these parts opens its figure. Hiding the first part hides the figure. */
+const FIGURE_PARTS: readonly (readonly [Mechanism, readonly DiagramPart[]])[] = [
+  ['versions', ['graph', 'version', 'sibling']],
+  ['gossip', ['gossip', 'matrix', ...DIAGRAM_PARTS.gossipStates]],
+  ['merkle', ['tree', 'root', 'differing']],
+  ['ring', ['ranges', 'preference-list']],
+];
+
+/** Returns the figure that the step is about. Its picture must make room for that. */
+export const highlightedFigure = ({ highlight, hide = [] }: Scene): Mechanism | undefined =>
+  FIGURE_PARTS.find(
+    ([, parts]) => parts.some((part) => highlight.includes(part)) && !hide.some((part) => part === parts[0]),
+  )?.[0];
 
 /**
  * Applies the scene's selection and view. Also fills the client forms, so that the student can continue from `time`.

@@ -13,6 +13,7 @@ import type { Beat } from '../../trace/story/beat';
 import type { TrafficMark } from '../../trace/views/views';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form';
+import type { ViewChoices } from './view-choices';
 
 export type Theme = Preferences['theme'];
 export const SIDE_TABS = ['story', 'events'] as const;
@@ -95,13 +96,14 @@ const preferencesSchema = z.object({
 
 type Preferences = Readonly<z.output<typeof preferencesSchema>>;
 
-export interface UiState extends Selection, Preferences {
+export interface UiState extends Selection, ViewChoices, Preferences {
   readonly viewPosition: ViewPosition;
+  /** The view that the user has chosen. A shared run can show another: see `shownView`. */
   readonly stage: Stage;
   /** The figure that stays open in the Overview, whatever the captions are about. */
   readonly keptFigure: Mechanism | undefined;
-  /** The number of open figures that are under the pointer or have the focus. */
-  readonly heldFigures: number;
+  /** For each open figure that is under the pointer or has the focus, the one that the captions had opened by then. */
+  readonly heldFigures: readonly Mechanism[];
   readonly isSideFolded: boolean;
   /** The view in which the node was selected. */
   readonly nodeSelectedIn: Stage | undefined;
@@ -117,8 +119,6 @@ export interface UiState extends Selection, Preferences {
   readonly isCaptionHidden: boolean;
   /** The request of the traffic that is being replayed. Its beats take the place of the run's. */
   readonly watched: { readonly mark: TrafficMark; readonly beats: readonly Beat[] } | undefined;
-  /** Counts the times that the user has chosen a key. It may be selected already, while a caption shows another. */
-  readonly keyChoices: number;
   readonly areGuaranteesOpen: boolean;
   /** The user's choice to give the hash ring the stage, or to take it away. Without one, ring changes and lessons decide. */
   readonly isRingEnlarged: boolean | undefined;
@@ -170,13 +170,35 @@ const loadPreferences = () => omitUndefined(readStored(STORAGE_KEY, storedSchema
 
 const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
 
+/** `formKey` is a key that the user types in the client's form, or turns to there. */
+export type ChoiceChanges = Partial<UiState> & { readonly formKey?: string | undefined };
+
+const choiceListeners = new Set<(changes: ChoiceChanges) => void>();
+
+/** Returns a function that removes the listener. */
+export function onChoice(listener: (changes: ChoiceChanges) => void): () => void {
+  choiceListeners.add(listener);
+  return () => void choiceListeners.delete(listener);
+}
+
+/**
+ * Makes the user's choice of what to look at, just before the stores get the changes. Without changes, the user keeps
+ * what is on display.
+ */
+export function makeChoice(changes: ChoiceChanges = {}): void {
+  for (const listener of choiceListeners) listener(changes);
+}
+
+/** Setting one of these is a choice, like any selection. */
+const PICTURE_FIELDS = ['stage', 'keptFigure', 'gossip', 'merkle', 'question', 'explained', 'dialog'] as const;
+
 export const useUiStore = create<UiState>()((set) => ({
   ...preferences,
   ...NOTHING_SELECTED,
   viewPosition: 'live',
   stage: 'ring',
   keptFigure: undefined,
-  heldFigures: 0,
+  heldFigures: [],
   isSideFolded: false,
   nodeSelectedIn: undefined,
   showsNodeDetails: true,
@@ -186,29 +208,36 @@ export const useUiStore = create<UiState>()((set) => ({
   question: undefined,
   isCaptionHidden: false,
   watched: undefined,
-  keyChoices: 0,
   areGuaranteesOpen: false,
   isRingEnlarged: undefined,
   term: undefined,
   client: preferences.clients[0] ?? '',
   forms: new Map(),
-  select: (selection) =>
-    set(({ stage, keyChoices }) => ({
+  select(selection) {
+    makeChoice(selection);
+    set(({ stage }) => ({
       ...selection,
-      ...(selection.selectedKey !== undefined && { keyChoices: keyChoices + 1 }),
       ...('selectedNode' in selection && { nodeSelectedIn: stage, showsNodeDetails: true }),
-    })),
-  clearSelection: () => set({ ...NOTHING_SELECTED, explained: undefined, question: undefined }),
+    }));
+  },
+  clearSelection() {
+    makeChoice();
+    set({ ...NOTHING_SELECTED, explained: undefined, question: undefined });
+  },
   goTo: (viewPosition) => set({ viewPosition }),
-  choose: (choice) => set(choice),
+  choose(choice) {
+    if (PICTURE_FIELDS.some((field) => field in choice)) makeChoice(choice);
+    set(choice);
+  },
 }));
 
 /** Opens a dialog, after selecting the node or key that it applies to. */
 export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): void {
+  makeChoice(selection);
   useUiStore.setState({ ...selection, dialog });
 }
 
-export const askWhy = (question: Question): void => useUiStore.setState({ question, phoneTab: 'ring' });
+export const askWhy = (question: Question): void => useUiStore.getState().choose({ question, phoneTab: 'ring' });
 
 // An answer gives way to another view, and to another request.
 useUiStore.subscribe(({ question, stage, selectedRequest }, before) => {
@@ -220,11 +249,13 @@ useUiStore.subscribe(({ question, stage, selectedRequest }, before) => {
 /** Brings a view or a tab of the side column on screen. */
 export function showTab(tab: Stage | SideTab): void {
   const sideTab = parseSideTab(tab);
-  useUiStore.setState(
-    sideTab === undefined
-      ? { stage: parseStage(tab) ?? 'ring', phoneTab: 'ring', question: undefined }
-      : { sideTab, phoneTab: 'inspect', promptDismissed: true, isSideFolded: false },
-  );
+  useUiStore
+    .getState()
+    .choose(
+      sideTab === undefined
+        ? { stage: parseStage(tab) ?? 'ring', phoneTab: 'ring', question: undefined }
+        : { sideTab, phoneTab: 'inspect', promptDismissed: true, isSideFolded: false },
+    );
 }
 
 /** Returns what a saved run records of the page, so that it opens at the same place. */

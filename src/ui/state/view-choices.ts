@@ -1,5 +1,4 @@
 // What the user has chosen inside the Gossip and Merkle views. Like the selection, it decides what the story narrates.
-import { create } from 'zustand';
 import type { NodeId } from '../../base/ids';
 
 /** Omitted fields are chosen automatically. */
@@ -18,5 +17,3 @@ export interface ViewChoices {
   readonly gossip?: { readonly node: NodeId; readonly peer: NodeId } | undefined;
   readonly merkle?: MerkleChoice | undefined;
 }
-
-export const useViewChoices = create<ViewChoices>()(() => ({}));

@@ -117,7 +117,9 @@ export function recordViewHistory(): () => void {
     else if (repeats(current, left)) traverse(1);
     else if (current === undefined && isUnchanged) refresh();
     else if (!isUnchanged)
-      withoutHistoryEntry(() => choose({ ...wanted, ...(wanted.stage !== stage && { phoneTab: 'ring' }) }));
+      withoutHistoryEntry(() =>
+        choose(wanted.stage === stage ? { dialog: wanted.dialog } : { ...wanted, phoneTab: 'ring' }),
+      );
   };
 
   current = storedEntry();

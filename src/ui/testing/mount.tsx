@@ -20,6 +20,7 @@ import { replaceHash } from '../browser/address';
 import { firstPaint, markFirstPaint } from '../browser/lazy-component';
 import { LabProvider } from '../context/lab-context';
 import { type ConfigInput, type Page, PageContext } from '../context/page-context';
+import { currentChoices } from '../context/use-narration';
 import { ViewControlsContext } from '../context/view-controls';
 import { Narration } from '../features/laboratory/story/narration';
 import { narrated } from '../playback/narrated';
@@ -27,6 +28,7 @@ import { playbackOf } from '../playback/store';
 import { leaveLesson } from '../session/commands';
 import { labOf, setMainLab, useRuns } from '../state/runs';
 import { type UiState, useUiStore } from '../state/ui-store';
+import { viewAt } from '../state/view-at';
 import { resetStores } from './resettable-stores';
 import { findClippedTexts, findEscapedTexts, findOverlappingTexts, recordCanvasTexts } from './text-checks';
 import '../theme.css';
@@ -164,7 +166,8 @@ function shownLab(): ObservableLab {
   return lab;
 }
 
-export const narration = () => narrated(playbackOf(shownLab()).state);
+export const narration = () =>
+  narrated(playbackOf(shownLab()).state, currentChoices(), viewAt(shownLab(), useUiStore.getState().viewPosition));
 
 /** Does what the player's Next does, and returns the caption. */
 export async function nextCaption(): Promise<string> {

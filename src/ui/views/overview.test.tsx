@@ -45,7 +45,7 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   const firstFrame = frame();
   await screenshot('overview-first');
 
-  useUiStore.setState({ selectedKey: SEAT });
+  useUiStore.getState().select({ selectedKey: SEAT });
   await sellSeatTwice(lab);
   await expect.poll(figures).toEqual(['versions']);
   await expect.poll(() => texts('[data-finding]').filter((text) => before.includes(text))).toEqual([]);

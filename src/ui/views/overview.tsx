@@ -8,8 +8,9 @@ import { useNarration } from '../context/use-narration';
 import { figureNeededBy } from '../playback/figure';
 import { currentScene } from '../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../session/use-screen';
+import { highlightedFigure } from '../state/lesson-scene';
 import { useUiStore } from '../state/ui-store';
-import { highlightedFigure, useFollowedFigure } from './common/use-figure';
+import { useFollowedFigure } from './common/use-figure';
 import { useTheme } from './common/use-theme';
 import type { MechanismsShape } from './mechanisms/mechanisms';
 import { useHasLargeRing } from './network/scene/large-ring';
@@ -68,7 +69,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
     ({ guide }) => guide !== undefined && highlightedFigure(currentScene(guide)) !== undefined,
   );
   const mayKeep = useShows('user-text') && !isLesson;
-  const kept = useUiStore((ui) => (mayKeep ? ui.keptFigure : undefined));
+  const kept = useNarration(({ keptFigure }) => (mayKeep ? keptFigure : undefined));
   const followed = useFollowedFigure();
   // An embed has no rows, so its one figure must be that of the caption.
   const isEmbeddedRun = IS_EMBED && !isLesson;
@@ -83,7 +84,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const slot = shape ?? (room && figure && figureSlotIn(room, isWanted));
   const isBelow = slot === 'strip' || slot === 'bar' || slot === 'below';
   // Tab must not reach the nodes under a figure that covers them.
-  const isCovered = useUiStore((ui) => (shape === 'bar' || shape === 'rail') && ui.keptFigure !== undefined);
+  const isCovered = useNarration(({ keptFigure }) => (shape === 'bar' || shape === 'rail') && keptFigure !== undefined);
 
   return (
     <div ref={frame} className={`relative flex size-full min-h-0 ${isBelow ? 'flex-col' : ''}`}>

@@ -7,6 +7,7 @@ import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
 import { leavePresentation, lessonShortcutHandler } from '../../features/course/lessons/lesson-shortcuts';
+import { shownView } from '../../playback/store';
 import { isLessonFinished } from '../../session/active-lesson';
 import { shownLesson } from '../../session/commands';
 import { focusClientForm } from '../../state/clients';
@@ -111,7 +112,8 @@ function plainKeyAction(
 /** Escape exits the first of these that is active: a text field, presentation mode, Why?, the enlarged ring, history, the selection. */
 function escapeAction(target: Element | undefined, actions: Actions): () => void {
   return () => {
-    const { viewPosition, question, stage, isRingEnlarged, choose, clearSelection } = useUiStore.getState();
+    const { viewPosition, question, isRingEnlarged, choose, clearSelection } = useUiStore.getState();
+    const { stage } = shownView();
     if (target instanceof HTMLElement && isTyping(target)) leaveField(target);
     else if (leavePresentation()) return;
     else if (question !== undefined) choose({ question: undefined });

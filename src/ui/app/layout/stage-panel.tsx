@@ -5,6 +5,7 @@ import { STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
+import { useNarration } from '../../context/use-narration';
 import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
@@ -26,7 +27,7 @@ const HISTORY_VIEWS: readonly Stage[] = ['traffic', 'messages', 'versions'];
 export function StagePanel({ only }: { readonly only?: Stage }) {
   const lab = useLab();
   const isRestoring = useIsRestoring(lab);
-  const chosen = useUiStore((ui) => only ?? ui.stage);
+  const chosen = useNarration((story) => only ?? story.stage);
   const stage = isRestoring && HISTORY_VIEWS.includes(chosen) ? 'ring' : chosen;
   const question = useUiStore((ui) => (only === undefined && !isRestoring ? ui.question : undefined));
   const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise);

@@ -11,6 +11,7 @@ import { IconButton } from '../../components/icon-button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
+import { useNarration } from '../../context/use-narration';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/laboratory/settings/settings-chip';
 import type { ScreenSize } from '../../session/screen';
@@ -93,7 +94,8 @@ const PHONE_VIEWS_BEFORE_MENU = 4;
 /** A phone also has a tab for the side column, which it shows in place of the stage. */
 function ViewTabs({ isPhone }: { readonly isPhone: boolean }) {
   const hasStory = useShows('story-tab');
-  const shown = useUiStore((ui) => (hasStory && ui.phoneTab !== 'ring' ? 'story' : ui.stage));
+  const showsStory = useUiStore((ui) => hasStory && ui.phoneTab !== 'ring');
+  const shown = useNarration(({ stage }) => (showsStory ? 'story' : stage));
   const stages = useScreen((screen) => screen.stages);
   const { choose } = useUiStore.getState();
   const show = (name: string) => {

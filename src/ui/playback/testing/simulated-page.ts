@@ -6,11 +6,12 @@ import { RingLab } from '../../../lab/facade/ring-lab';
 import { create } from '../../../lab/node-lab';
 import { currentNodes } from '../../context/nodes';
 import { Narrator } from '../../features/laboratory/story/narrator';
+import { viewAt } from '../../state/view-at';
 import type { Moment } from '../../views/common/moment';
 import { modeOf } from '../clock';
 import { PlaybackRunner } from '../effects';
 import type { Input } from '../messages';
-import { narrated } from '../narrated';
+import { type Narrated, narrated } from '../narrated';
 import type { Choices, Page, Turn } from '../playback';
 
 export const VISIBLE_PAGE: Page = {
@@ -74,13 +75,17 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
 
   let page = VISIBLE_PAGE;
   const send = (input: Input) => playback.dispatch(input);
-  const change = (changes: Partial<Page>) => {
-    page = { ...page, ...changes };
+  let choices: Choices = { key: 'cart:alice', formKey: 'cart:alice', stage: page.stage };
+  const choose = (changes: Partial<Choices>) => {
+    const { key, formKey, request, stage = choices.stage } = changes;
+    send({ kind: 'Choose', changes: { selectedKey: key, formKey, selectedRequest: request, stage } });
+    choices = { ...choices, ...changes };
+    page = { ...page, stage };
     send({ kind: 'Tick' });
   };
-  let choices: Choices = { key: 'cart:alice' };
-  const choose = (changes: Choices) => {
-    choices = { ...choices, ...changes };
+  const change = (changes: Partial<Page>) => {
+    if (changes.stage !== undefined) choose({ stage: changes.stage });
+    page = { ...page, ...changes };
     send({ kind: 'Tick' });
   };
   const playback = new PlaybackRunner(lab, {
@@ -92,10 +97,17 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
   });
 
   const narrator = new Narrator(lab.trace, { announcesHints: true });
-  playback.setStory(() => ({
-    ...narrator.narrate({ key: choices.key, open: { stage: page.stage } }),
+  const readStory = () => ({
+    ...narrator.narrate({ key: choices.key, open: { stage: choices.stage } }),
     following: { choices, followsKeys: true, isBranch: false },
-  }));
+  });
+  playback.setStory(readStory);
+
+  let last: Narrated | undefined;
+  const shown = (): Narrated => {
+    last = narrated(playback.state, choices, viewAt(lab, page.position), last?.subject);
+    return last;
+  };
 
   const captions: { readonly kind: string; readonly atMs: number }[] = [];
   playback.store.subscribe(({ caption: { current } }, before) => {
@@ -108,14 +120,20 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
 
   const act = <T>(turn: Turn, work: () => Promise<T>) => playback.act(turn, work);
   return {
-    ...{ lab, playback, captions, pass, send, change, choose, act },
+    ...{ lab, playback, captions, pass, send, change, choose, shown, act },
     nowMs: clock.nowMs,
+    /** Begins the narration again, as on a page that opens with these choices. */
+    reopenWith(changes: Partial<Choices>) {
+      choices = { ...choices, ...changes };
+      playback.setStory(undefined);
+      playback.setStory(readStory);
+    },
     /** The input of the views' models in the live lab. */
     moment: (): Moment => ({
       ...{ trace: lab.trace, settings: lab.config, view: lab.trace.latest(), at: lab.now(), index: lab.trace.length },
       nodes: currentNodes(lab),
-      selection: { node: choices.node, ...playback.state.focus.subject },
-      caption: narrated(playback.state).caption,
+      selection: shown().subject,
+      caption: shown().caption,
     }),
     mode: () => modeOf(playback.state.clock),
     requests: () => [...lab.view('requests').recent.values()],

@@ -14,7 +14,7 @@ import { type Size, useSize } from '../../browser/use-size';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
-import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
+import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import type { ShownView } from '../../playback/view-source';
@@ -104,7 +104,6 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
   const lab = useLab();
   const hasActions = useShows('view-actions');
   const rounds = useShows('current-beat') ? 'selected' : 'any';
-  const { releaseSubject } = useActions();
   const [entry, onChoose] = useNarratedChoice('gossip');
   const model = gossipModel(moment, { entry, rounds: hasCards ? rounds : 'none', hidden: omitted });
   if (model === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
@@ -152,10 +151,9 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
             className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
             value={selection.node === focus.subject ? focus.subject : ''}
             options={state.nodes.map((node) => [node, `Node: ${node}`])}
-            onChange={(value) => {
-              releaseSubject('node', 'peer');
-              useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) });
-            }}
+            onChange={(value) =>
+              useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })
+            }
           >
             <option value="">Node: automatic</option>
           </PlainSelect>

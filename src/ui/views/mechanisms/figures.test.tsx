@@ -65,7 +65,7 @@ describe('the ring', () => {
       for (const size of WINDOW_ROOMS) {
         await mount(<WalkFigure />, { lab, size });
         for (const selectedKey of ['cart:alice', 'stock:lamp', 'order:1042', 'seat:14C']) {
-          useUiStore.setState({ selectedKey });
+          useUiStore.getState().select({ selectedKey });
           await expect.poll(() => texts('h2')).toEqual([`Where ${selectedKey} is stored`]);
 
           const about = `${selectedKey} in ${size}`;

@@ -1,8 +1,10 @@
 // The four rows. A click on one keeps its figure open, and another click lets the captions choose again.
+
 import { Pin } from 'lucide-react';
 import { useId } from 'react';
 import { MECHANISM_NAMES, MECHANISMS, type Mechanism } from '../../../base/view-names';
 import { ErrorBoundary } from '../../components/error-boundary';
+import { useNarration } from '../../context/use-narration';
 import { useUiStore } from '../../state/ui-store';
 import { MECHANISM_PARTS } from './mechanism-table';
 
@@ -31,7 +33,7 @@ interface MechanismRowsProps {
 }
 
 export function MechanismRows({ open, look }: MechanismRowsProps) {
-  const kept = useUiStore((ui) => ui.keptFigure);
+  const kept = useNarration((story) => story.keptFigure);
   const id = useId();
   const { all, row, name } = LOOKS[look];
 
@@ -52,7 +54,7 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
               aria-describedby={`${id}${mechanism}`}
               aria-pressed={isKept}
               title={isKept ? 'Release this figure' : 'Keep this figure open'}
-              onClick={() => useUiStore.setState({ keptFigure: isKept ? undefined : mechanism })}
+              onClick={() => useUiStore.getState().choose({ keptFigure: isKept ? undefined : mechanism })}
               className={`grid grid-rows-[1fr_1.15fr] border-line text-left -outline-offset-2 ${row} ${isOpen ? 'bg-accent-soft' : 'hover:bg-raised'}`}
             >
               <span

@@ -1,8 +1,9 @@
 // The region beside or below the network: the open figures and the four rows.
+
 import { MECHANISMS, type Mechanism } from '../../../base/view-names';
 import { useSize } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
-import { useUiStore } from '../../state/ui-store';
+import { useNarration } from '../../context/use-narration';
 import { useFollowedFigure } from '../common/use-figure';
 import { useSubject } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
@@ -30,7 +31,7 @@ const CLASSES: Readonly<Record<MechanismsShape, { readonly region: string; reado
 export function Mechanisms({ shape }: { readonly shape: MechanismsShape }) {
   const [region, size] = useSize<HTMLElement>();
   const { scale } = useTheme();
-  const kept = useUiStore((ui) => ui.keptFigure);
+  const kept = useNarration((story) => story.keptFigure);
   const followed = useFollowedFigure() ?? 'ring';
   const { key = '' } = useSubject();
   const hasLongHistory = useViewSelector(

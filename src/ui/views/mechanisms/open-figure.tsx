@@ -1,9 +1,11 @@
 // One open figure, with the button that enlarges it to its full view.
+
 import { Maximize2 } from 'lucide-react';
 import { useContext, useEffect, useState } from 'react';
 import { MECHANISM_NAMES, type Mechanism } from '../../../base/view-names';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { IconButton } from '../../components/icon-button';
+import { useNarration } from '../../context/use-narration';
 import { MainDiagram, OnSlide, useShows } from '../../session/use-screen';
 import { showTab, useUiStore } from '../../state/ui-store';
 import { setRingEnlarged } from '../network/scene/large-ring';
@@ -52,11 +54,11 @@ export function OpenFigure({ mechanism }: { readonly mechanism: Mechanism }) {
 
 /** Keeps the captions from replacing a figure that the user is looking at. */
 function useHeldFigure(isHeld: boolean): void {
+  const figure = useNarration((story) => story.figure);
   useEffect(() => {
     if (!isHeld) return undefined;
 
-    const count = (change: number) => useUiStore.setState(({ heldFigures }) => ({ heldFigures: heldFigures + change }));
-    count(1);
-    return () => count(-1);
-  }, [isHeld]);
+    useUiStore.setState(({ heldFigures }) => ({ heldFigures: [...heldFigures, figure] }));
+    return () => useUiStore.setState(({ heldFigures }) => ({ heldFigures: heldFigures.slice(1) }));
+  }, [isHeld, figure]);
 }

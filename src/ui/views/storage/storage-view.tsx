@@ -170,14 +170,11 @@ function Notices({ node, replicas, problem }: Omit<NodeStorageProps, 'nodes'> & 
 
 /** Offers every node of a small cluster. Otherwise the selected key's replicas have tiles, and the rest are in a list. */
 function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
-  const { toggleNode, releaseSubject } = useActions();
+  const { toggleNode } = useActions();
   const canAct = useCanAct();
   const down = useViewSelector(({ view }) => nodes.filter((each) => view.nodes.get(each)?.state !== 'live').join(' '));
   const isDown = (each: NodeId) => down.split(' ').includes(each);
-  const select = (selectedNode: NodeId | undefined) => {
-    releaseSubject('node');
-    useUiStore.getState().select({ selectedNode });
-  };
+  const select = (selectedNode: NodeId | undefined) => useUiStore.getState().select({ selectedNode });
   const offered = new Set(nodes.length > MAX_TILES ? [...replicas.slice(0, MAX_TILES), node] : nodes);
   const others = nodes.filter((each) => !offered.has(each));
 

@@ -4,7 +4,6 @@ import { useState } from 'react';
 import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../../../course/formulas/busiest-day';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useView } from '../../../context/lab-context';
-import { narrated } from '../../../playback/narrated';
 import { playbackOf } from '../../../playback/store';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { useUiStore } from '../../../state/ui-store';
@@ -34,7 +33,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
     setOpened(true);
     select({ selectedRequest: request, selectedKey: key });
     // Several beats can share the moment, so go to this request's own.
-    const { beats } = narrated(playbackOf(lab).state);
+    const beats = playbackOf(lab).state.story?.beats ?? [];
     const ofKey = beats.filter((beat) => beat.at === moment && beat.key === key);
     const beat = ofKey.findLast((each) => each.request === request) ?? ofKey.at(-1);
     if (beat === undefined) goTo({ at: moment });

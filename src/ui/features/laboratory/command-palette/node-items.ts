@@ -62,8 +62,11 @@ function lifecycleItems({ view, actions, canAct }: PaletteContext, node: NodeId)
 function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): readonly PaletteItem[] {
   const disabled = !canAct;
   const hints = hintsHeldBy(view.hints, node);
-  const showForNode = (choice: Partial<UiState>) =>
-    useUiStore.setState({ selectedNode: node, stage: 'ring', phoneTab: 'inspect', ...choice });
+  const showForNode = (choice: Partial<UiState>) => {
+    const { choose, select } = useUiStore.getState();
+    choose({ stage: 'ring', phoneTab: 'inspect', ...choice });
+    select({ selectedNode: node });
+  };
   return [
     { label: `Wipe the disk of ${node}`, disabled, run: () => void actions.wipeNode(node) },
     { label: `Flip a bit in the log of ${node}`, disabled, run: () => void actions.flipBit(node, 'log') },

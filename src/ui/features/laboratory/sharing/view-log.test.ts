@@ -4,7 +4,6 @@ import type { Stage } from '../../../../base/view-names';
 import { create } from '../../../../lab/node-lab';
 import { changeRun, type OpenRun, setMainLab, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { useViewChoices } from '../../../state/view-choices';
 import { resetStores } from '../../../testing/resettable-stores';
 import { recordViews, viewsOf } from './view-log';
 
@@ -30,7 +29,7 @@ it('records the pair of replicas that the user chooses in the Merkle view', asyn
   recordViews();
 
   useUiStore.getState().choose({ stage: 'merkle' });
-  useViewChoices.setState({ merkle: { pair: [nodeId('n2'), nodeId('n4')] } });
+  useUiStore.setState({ merkle: { pair: [nodeId('n2'), nodeId('n4')] } });
   await expect.poll(() => viewsOf(lab).at(-1)).toMatchObject({ stage: 'merkle', pair: ['n2', 'n4'] });
   await lab.close();
 });

@@ -5,10 +5,11 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../../../lab/runs/run-file';
 import { WatchedLab } from '../../../../lab/tabs/watched-lab';
 import { readStored, writeStored } from '../../../browser/local-storage';
+import { recordedViewOf } from '../../../playback/narrated';
+import { playbackOf } from '../../../playback/store';
 import { labOf, onLabReplacement, replayProgressOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
-import { useViewChoices } from '../../../state/view-choices';
 import { type OpenView, openView } from '../story/open-view';
 
 const STORAGE_KEY = 'ringside.views';
@@ -57,7 +58,6 @@ export function recordViews(): void {
   const recordSoon = () => queueMicrotask(record);
   useUiStore.subscribe(recordSoon);
   useRuns.subscribe(recordSoon);
-  useViewChoices.subscribe(recordSoon);
   onLabReplacement(continueViews);
   record();
 }
@@ -68,6 +68,7 @@ function record(): void {
   if (lab?.status().phase !== 'open' || useUiStore.getState().viewPosition !== 'live') return;
   // The end of a run that is still being replayed lies in the middle of its recorded views.
   if (replayProgressOf(lab) !== undefined) return;
+  if (recordedViewOf(playbackOf(lab).state) !== undefined) return; // the user has not chosen that view
 
   const before = logs.get(lab);
   const { round: _, ...view } = openView(lab); // a past round is no part of the run's story

@@ -1,6 +1,8 @@
 // Shows the card of the selected message or node beside it, over the picture.
+
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useView } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import { rulesOf } from '../../../views/view-table';
@@ -24,7 +26,7 @@ window.addEventListener(
 export function FloatingCards() {
   const message = useUiStore((ui) => ui.selectedMessage);
   const node = useUiStore((ui) => (ui.showsNodeDetails ? ui.selectedNode : undefined));
-  const stage = useUiStore((ui) => ui.stage);
+  const stage = useNarration((story) => story.stage);
   const isCovered = useUiStore((ui) => ui.question !== undefined);
   const selectedIn = useUiStore((ui) => ui.nodeSelectedIn);
   const hasNodeCard = useShows('node-details') && !rulesOf(stage).describesNode && !rulesOf(selectedIn).describesNode;
@@ -40,13 +42,13 @@ export function FloatingCards() {
 
 /** A card is about a place in one picture, so it is left behind with that view. Only the ring always has a node's. */
 function useIsLeftBehind(): boolean {
-  const stage = useUiStore((ui) => ui.stage);
+  const stage = useNarration((story) => story.stage);
   const [openedIn] = useState(stage);
   return stage !== openedIn;
 }
 
 function NodeFloat({ node }: { readonly node: string }) {
-  const isRing = useUiStore((ui) => ui.stage === 'ring');
+  const isRing = useNarration(({ stage }) => stage === 'ring');
   if (useIsLeftBehind() && !isRing) return null;
 
   return (

@@ -84,7 +84,7 @@ export function Caption() {
 
 /** Returns the view that draws the beat, if the open one cannot. The open view's headline then leads. */
 function useOtherView(beat: CaptionedBeat | undefined): Stage | undefined {
-  const stage = useUiStore((ui) => ui.stage);
+  const stage = useNarration((story) => story.stage);
   const lab = useLab();
   const shownNode = useSubject().node;
   const key = useUiStore((ui) => ui.selectedKey);

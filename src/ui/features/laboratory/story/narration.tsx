@@ -10,25 +10,21 @@ import type { Beat } from '../../../../trace/story/beat';
 import { IS_EMBED } from '../../../browser/embedding';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
+import { currentChoices } from '../../../context/use-narration';
 import { MIN_CAPTION_MS } from '../../../playback/caption-time';
-import type { ViewEffect } from '../../../playback/messages';
-import { narrated } from '../../../playback/narrated';
-import { type Choices, type Following, isReplaying, type Playback, type StoryView } from '../../../playback/playback';
+import { type Following, isReplaying, type Playback, type StoryView } from '../../../playback/playback';
 import { playableUntil } from '../../../playback/rerun-playback';
-import { playbackOf } from '../../../playback/store';
+import { playbackOf, shownView } from '../../../playback/store';
 import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
-import type { ClientForm } from '../../../state/client-form';
-import { formOf, KEY_INPUT_ID } from '../../../state/clients';
+import { isFormField } from '../../../state/clients';
 import { useIsImporting } from '../../../state/importing';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
-import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
-import { useViewChoices } from '../../../state/view-choices';
+import { makeChoice, onChoice, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
-import { shownFormKey } from '../../../views/common/use-subject';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';
 import { Narrator } from './narrator';
@@ -36,10 +32,11 @@ import { openView } from './open-view';
 import type { Recording } from './recorded-views';
 import { storyTempo } from './story-pace';
 
-const STORY_CHOICES = ['showsEveryStep', 'showsDetails', 'watched'] as const;
-
-/** The shared runs in which the recipient has chosen a view of their own. */
-const overridden = new WeakSet<ObservableLab>();
+/** The parts of the UI store from which the story is read. */
+const STORY_CHOICES = [
+  ...(['selectedKey', 'selectedNode', 'stage', 'gossip', 'merkle'] as const),
+  ...(['showsEveryStep', 'showsDetails', 'watched'] as const),
+];
 
 export function Narration() {
   const lab = useLab();
@@ -54,8 +51,9 @@ function connect(lab: ObservableLab): () => void {
   const { activity, fork, source } = shownRun(useRuns.getState()) ?? {};
   const shared = (activity ?? fork) === undefined ? source?.shown : undefined;
   const until = source && shared && endOfRun(source);
-  const views = overridden.has(lab) ? undefined : shared?.views;
-  let recording = views && until !== undefined ? { views, until, reached: () => lab.now() } : undefined;
+  const views = shared?.views;
+  const recorded = views && until !== undefined ? { views, until, reached: () => lab.now() } : undefined;
+  const recording = () => (playback.state.choice.view === 'own' ? undefined : recorded);
   const narrator = new Narrator(lab.trace, {
     compactions: compactionsOf(lab),
     announcesHints: true,
@@ -71,75 +69,53 @@ function connect(lab: ObservableLab): () => void {
     tick();
   });
   const readFollowing = (): Following => ({
-    choices: choicesIn(useUiStore.getState()),
+    choices: currentChoices(),
     followsKeys: activity === undefined,
     isBranch: fork !== undefined,
     shared,
-    recordedView: (caption) => narrator.recordedView(recording, caption),
+    recordedView: (caption) => narrator.recordedView(recorded, caption),
   });
-  const changeView = (effect: ViewEffect): void => {
-    if (effect.kind === 'OpenView')
-      withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage, keptFigure: effect.keptFigure }));
-    else {
-      overridden.add(lab);
-      recording = undefined;
-    }
-  };
 
-  // React can move the focus while it renders, so playback hears of it afterwards.
-  const onFocus = () => queueMicrotask(tick);
+  const chooseFormKey = () => makeChoice({ formKey: currentChoices().formKey });
+  // Leaving the form keeps its key on display. React can move the focus while it renders, so the choice comes afterwards.
+  const onFocus = ({ type, target, relatedTarget }: FocusEvent): void => {
+    const keepsKey = type === 'focusin' || playback.state.choice.held?.key === currentChoices().formKey;
+    if (keepsKey && isFormField(target) && !isFormField(relatedTarget)) queueMicrotask(chooseFormKey);
+  };
   document.addEventListener('focusin', onFocus);
+  document.addEventListener('focusout', onFocus);
 
   const stops = [
     () => document.removeEventListener('focusin', onFocus),
+    () => document.removeEventListener('focusout', onFocus),
     () => clearTimeout(start),
-    playback.store.subscribe((now) => inspectAhead(lab, recording, now)),
+    playback.store.subscribe((now) => inspectAhead(lab, recording(), now)),
     () => closePreparedInspector(lab),
-    useUiStore.subscribe((now, before) => {
-      const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
-      if (hasOtherStory || !shallow(choicesIn(now), choicesIn(before))) tick();
+    onChoice((changes) => {
+      // The user chooses in the view that they see, which may be a recorded one.
+      const shown = shownView();
+      const { stage, keptFigure } = useUiStore.getState();
+      if (!shallow(shown, { stage, keptFigure })) withoutHistoryEntry(() => useUiStore.setState(shown));
+      playback.dispatch({ kind: 'Choose', changes });
     }),
+    useUiStore.subscribe((now, before) => STORY_CHOICES.some((choice) => now[choice] !== before[choice]) && tick()),
     useScreen.subscribe((now, before) => (now.guide === undefined) !== (before.guide === undefined) && tick()),
-    useViewChoices.subscribe(tick),
     useIsImporting.subscribe(tick),
     compactionsOf(lab).subscribe(tick),
   ];
   let lastStory: StoryView | undefined;
   playback.setStory(() => {
-    const story = (useIsImporting.getState() ? lastStory : undefined) ?? readStory(lab, narrator, recording);
+    const story = (useIsImporting.getState() ? lastStory : undefined) ?? readStory(lab, narrator, recording());
     lastStory = story;
     const following = follows() ? readFollowing() : undefined;
     return { ...story, following, timeReplay: (position) => timeReplay(lab, story.beats, position) };
-  }, changeView);
+  });
 
   return () => {
     playback.setStory(undefined);
     for (const stop of stops) stop();
   };
 }
-
-function isFormFocused(): boolean {
-  const field = document.activeElement;
-  const isField = field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement;
-  return isField && field.form?.elements.namedItem(KEY_INPUT_ID) instanceof HTMLInputElement;
-}
-
-const hasUnsentText = ({ key, drafts }: ClientForm): boolean => drafts.get(key)?.typed === true;
-
-const choicesIn = (ui: UiState): Choices => ({
-  ...useViewChoices.getState(),
-  key: ui.selectedKey,
-  keyChoices: ui.keyChoices,
-  node: ui.selectedNode,
-  request: ui.selectedRequest,
-  formKey: shownFormKey(ui, useScreen.getState()),
-  isFormFocused: isFormFocused(),
-  hasUnsentText: hasUnsentText(formOf(ui, ui.client)),
-  keptFigure: ui.keptFigure,
-  isFigureHeld: ui.heldFigures > 0,
-  isSharing: ui.dialog === 'share',
-  isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
-});
 
 function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording | undefined): StoryView {
   const { selectedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched } = useUiStore.getState();
@@ -180,7 +156,7 @@ function timeReplay(lab: ObservableLab, beats: readonly Beat[], position: Exclud
   let tempo = storyTempo(timed.beats, position.at, timed.until);
 
   const after: Tempo['after'] = (us, seconds) => {
-    const latest = isGrowing ? { beats: narrated(playbackOf(lab).state).beats, until: playableUntil(lab) } : timed;
+    const latest = isGrowing ? { beats: playbackOf(lab).state.story?.beats ?? [], until: playableUntil(lab) } : timed;
     if (!shallow(latest, timed)) tempo = storyTempo(latest.beats, position.at, latest.until);
     timed = latest;
     return Math.max(us, tempo.after(us, (seconds * MESSAGE_SECONDS) / messageSecondsOf(lab.status().speed)));

@@ -4,14 +4,13 @@ import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
 import { currentNodes } from '../../../context/nodes';
 import { useUiStore } from '../../../state/ui-store';
-import { useViewChoices } from '../../../state/view-choices';
 import { rulesOf } from '../../../views/view-table';
 
 /** The view on the stage, and what the user has selected for it. */
 export type OpenView = Omit<ViewChange, 'at' | 'after'> & SelectedReplicas;
 
 export function openView(lab: ObservableLab): OpenView {
-  const { stage, selectedNode: node, selectedKey: key, keptFigure: figure } = useUiStore.getState();
+  const { stage, selectedNode: node, selectedKey: key, keptFigure: figure, gossip, merkle } = useUiStore.getState();
   const { selectionOf } = rulesOf(stage);
   if (selectionOf === undefined) return { stage };
 
@@ -23,5 +22,5 @@ export function openView(lab: ObservableLab): OpenView {
     },
     settings: lab.config,
   };
-  return { stage, ...selectionOf({ ...useViewChoices.getState(), node, key, figure }, cluster) };
+  return { stage, ...selectionOf({ node, key, figure, gossip, merkle }, cluster) };
 }

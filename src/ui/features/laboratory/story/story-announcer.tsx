@@ -11,7 +11,6 @@ import { useLab } from '../../../context/lab-context';
 import { useNarration } from '../../../context/use-narration';
 import { clockText } from '../../../format/numbers';
 import { isResult } from '../../../playback/caption';
-import { narrated } from '../../../playback/narrated';
 import { playbackOf } from '../../../playback/store';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
@@ -84,7 +83,7 @@ function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): vo
     }
 
     heard.current ??= { at: lab.now(), texts: new Set() };
-    const { beats } = narrated(playbackOf(lab).state);
+    const beats = playbackOf(lab).state.story?.beats ?? [];
     for (const beat of beats.slice(0, beats.findIndex(({ id }) => id === current?.id) + 1)) {
       if (beat.at < heard.current.at || (beat.id !== current?.id && !isResult(beat))) continue;
       if (beat.at > heard.current.at) heard.current = { at: beat.at, texts: new Set() };

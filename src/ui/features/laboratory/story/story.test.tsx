@@ -5,9 +5,13 @@ import { page, userEvent } from 'vitest/browser';
 import { labTime } from '../../../../base/ids';
 import { STAGES } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { useUiStore } from '../../../state/ui-store';
+import { captureRun } from '../../../../lab/runs/run-file';
+import { playbackActions } from '../../../actions/playback-actions';
+import { labOf, useRuns } from '../../../state/runs';
+import { showTab, useUiStore } from '../../../state/ui-store';
 import { createLab, mount, nextCaption, playUntil, screenshot, textProblems } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
+import { openSharedRun } from '../sharing/shared-view-state';
 import { WhyView } from '../why/why-view';
 
 describe('Story', () => {
@@ -152,6 +156,36 @@ describe('Story', () => {
     await page.getByRole('button', { name: 'Show in Overview' }).click();
     await expect.poll(weight).toEqual(['600']);
     expect(useUiStore.getState().stage).toBe('ring');
+  });
+
+  it('shows the recorded views of a shared run without choosing them, until the recipient opens their own', async () => {
+    const lab = await createLab({ nodes: 3 });
+    const views = [{ at: labTime(0), stage: 'ring' }];
+    for (const [i, stage] of ['versions', 'messages', 'versions'].entries()) {
+      await lab.client('phone').put(KEY, `v${i}`);
+      await lab.runFor(100);
+      views.push({ at: lab.now(), stage });
+    }
+    await lab.client('phone').put(KEY, 'last');
+    await mountLaboratory();
+    await openSharedRun(await captureRun(lab, 'Lecture', { fromStart: true, views }));
+    const stages = () => [all('[data-stage]')[0]?.dataset.stage, useUiStore.getState().stage];
+
+    await playUntil(/“v1”/);
+    await expect.poll(stages).toEqual(['versions', 'ring']);
+
+    // A selection keeps the view, but does not leave the recording.
+    useUiStore.getState().select({ selectedKey: 'other' });
+    await expect.poll(caption).toMatch(/^Now showing other/);
+    expect(stages()[0]).toBe('versions');
+    await playUntil(/“v2”/);
+    await expect.poll(stages).toEqual(['messages', 'versions']);
+
+    showTab('versions');
+    await nextCaption();
+    await playbackActions(labOf(useRuns.getState().shown) ?? lab).toStart();
+    await playUntil(/“v0”/);
+    expect(stages()).toEqual(['versions', 'versions']);
   });
 
   it('marks the last line as current when earlier lines are folded away', async () => {

@@ -13,16 +13,10 @@ const TAIL_US = 1_000;
 
 /** Watching ends when the user returns to the present or to the Traffic view. `beats` are the request's own. */
 export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void {
-  const { viewPosition, selectedKey } = useUiStore.getState();
+  const { viewPosition, selectedKey, select, choose } = useUiStore.getState();
 
-  useUiStore.setState({
-    watched: { mark, beats },
-    stage: 'ring',
-    phoneTab: 'ring',
-    selectedNode: undefined,
-    selectedKey: mark.key,
-    selectedRequest: mark.request,
-  });
+  select({ selectedNode: undefined, selectedKey: mark.key, selectedRequest: mark.request });
+  choose({ watched: { mark, beats }, stage: 'ring', phoneTab: 'ring' });
   replayWatched(lab);
 
   const unsubscribe = useUiStore.subscribe((ui) => {
@@ -30,8 +24,9 @@ export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: reado
     if (!isBack && ui.viewPosition !== 'live') return;
     unsubscribe();
 
-    useUiStore.setState({ selectedKey, ...(isBack && { viewPosition }) });
-    useUiStore.setState({ watched: undefined });
+    select({ selectedKey });
+    if (isBack) choose({ viewPosition });
+    choose({ watched: undefined });
   });
 }
 

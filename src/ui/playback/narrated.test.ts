@@ -1,6 +1,6 @@
 // What the views show for each caption, on a user's playing clock.
 // @module-tag long
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { messagesModel } from '../views/messages/messages-model';
 import { trafficModel } from '../views/traffic/traffic-model';
 import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
@@ -12,7 +12,7 @@ it('shows each caption of a put before the next step happens', async () => {
   for (let i = 0; i < 150; i++) {
     await page.pass(100);
     const moment = page.moment();
-    const said = moment.caption?.kind ?? page.playback.state.focus.keyCaption;
+    const said = moment.caption?.kind ?? page.shown().keyCaption;
     if (said === undefined) continue;
 
     shown.add(`${said} ${page.requests()[0]?.outcome} ${moment.selection.key}`);
@@ -27,7 +27,7 @@ it('keeps the key when the selection is cleared, and gives the caption back when
     page.choose(choices);
     await page.pass(0);
     const { caption, selection } = page.moment();
-    return [selection.key, selection.request, caption?.kind ?? page.playback.state.focus.keyCaption];
+    return [selection.key, selection.request, caption?.kind ?? page.shown().keyCaption];
   };
   void page.put('phone', 'pen');
   await page.pass(10_000);
@@ -44,26 +44,29 @@ it('keeps the key when the selection is cleared, and gives the caption back when
 
 it('does not announce the key that is already on display when the first request selects it', async () => {
   const page = await openSimulatedPage();
-  page.choose({ key: undefined, formKey: 'cart:alice' });
-  page.change({ isDisplayed: false });
-  page.change({ isDisplayed: true });
+  page.reopenWith({ key: undefined, formKey: 'cart:alice' });
   await page.pass(100);
   expect(page.moment().selection.key).toBe('cart:alice');
 
   page.choose({ key: 'cart:alice' });
   await page.pass(0);
-  expect(page.playback.state.focus.keyCaption).toBeUndefined();
+  expect(page.shown().keyCaption).toBeUndefined();
 
   page.choose({ key: 'seat' });
   await page.pass(0);
-  expect(page.playback.state.focus.keyCaption).toBe('Now showing seat, which has no value.');
+  expect(page.shown().keyCaption).toBe('Now showing seat, which has no value.');
+});
+
+it('announces a key that is typed into the form of an unused cluster', async () => {
+  const page = await openSimulatedPage();
+  page.reopenWith({ key: undefined });
+  page.choose({ formKey: 'seat' });
+  expect(page.shown().keyCaption).toBe('Now showing seat, which has no value.');
 });
 
 it('keeps one key on display throughout traffic', async () => {
   const page = await openSimulatedPage();
-  page.choose({ key: undefined });
-  page.change({ isDisplayed: false });
-  page.change({ isDisplayed: true });
+  page.reopenWith({ key: undefined });
   void page.lab.partition([['n1', 'n2']]);
   void page.lab.startLoad({ perSecond: 12, keys: 10, durationMs: 20_000 });
 
@@ -137,15 +140,41 @@ it('follows the captions again once the user has moved through the story', async
   expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
 });
 
-it.each(['isFormFocused', 'hasUnsentText'])(
-  'stays on the key of a form with %s, whoever sends a request',
-  async (use) => {
-    const page = await openSimulatedPage();
-    page.choose({ formKey: 'seat', [use]: true });
-    void page.lab.client('laptop').put('order', 'pen');
-    expect(await keysDuring(page, 10_000)).toEqual(['seat']);
-  },
-);
+it('stays on the key of a form that is in use, whoever sends a request', async () => {
+  const page = await openSimulatedPage();
+  page.choose({ formKey: 'seat', isFormInUse: true });
+  await page.pass(0);
+  void page.lab.client('laptop').put('order', 'pen');
+  expect(await keysDuring(page, 10_000)).toEqual(['seat']);
+});
+
+it('keeps a key that is selected together with a moment, until the next move', async () => {
+  const page = await openSimulatedPage();
+  void page.put('phone', 'pen');
+  await page.pass(10_000);
+  const [sent, succeeded] = page.shown().beats;
+  assert(sent !== undefined && succeeded !== undefined);
+
+  page.choose({ key: 'seat' });
+  page.change({ position: sent });
+  expect(await keysDuring(page, 100)).toEqual(['seat']);
+  page.change({ position: succeeded });
+  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
+});
+
+it.each(['isExplaining', 'isSharing'])('has the chosen key after a visit to the past with %s', async (reason) => {
+  const page = await openSimulatedPage();
+  void page.put('phone', 'pen');
+  await page.pass(10_000);
+  page.choose({ key: 'seat', [reason]: true });
+  await page.pass(0);
+
+  page.change({ position: { at: page.lab.now() } });
+  expect(await keysDuring(page, 100)).toEqual(['seat']);
+  page.change({ position: 'live' });
+  page.choose({ [reason]: false });
+  expect(await keysDuring(page, 100)).toEqual(['seat']);
+});
 
 it('names the replica whose hint a second fallback gets', async () => {
   const page = await openSimulatedPage();
@@ -189,6 +218,18 @@ it('gives Messages a caption about the selected request, until another request i
   void page.get('phone');
   await page.pass(3000);
   expect(shown()).toEqual(['r3', 'r3']);
+});
+
+it('lets a key that is selected with a moment outrank the request that Messages had selected', async () => {
+  const page = await openSimulatedPage();
+  void page.put('phone', 'pen');
+  await page.pass(10_000);
+  page.choose({ request: page.requests()[0]?.request, stage: 'messages' });
+  await page.pass(0);
+
+  page.choose({ key: 'seat' });
+  page.change({ position: { at: page.lab.now() } });
+  expect(await keysDuring(page, 100)).toEqual(['seat']);
 });
 
 it.each(['traffic', 'ring'] as const)(
