@@ -8,6 +8,7 @@ import { decode } from 'fast-png';
 import gifenc from 'gifenc';
 import type { Browser, Page } from 'playwright';
 import type { Lab } from '../../../src/lab/api/lab-api';
+import { FEW_TOKENS } from '../../../src/lab/settings/page-tokens';
 import { DEFINE_NAME, withBrowser, withSite } from '../../browsers/automation.mjs';
 import { dist, ensureBuild } from '../../build.mjs';
 import { root } from '../../install.mjs';
@@ -222,7 +223,8 @@ async function recordHandoff(browser: Browser, address: string): Promise<void> {
   page.setDefaultTimeout(120_000);
   await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);
-  await page.evaluate(async () => (await window.ringside?.create({}, { seed: 1 }))?.play());
+  const settings = { tokensPerNode: FEW_TOKENS }; // as on a first visit
+  await page.evaluate(async (given) => (await window.ringside?.create(given, { seed: 1 }))?.play(), settings);
   await send(page, 'phone', { status: 'free', holder: null, price: 80 });
   await captionShown(page, 'write-succeeded', 4000);
   await send(page, 'laptop');
