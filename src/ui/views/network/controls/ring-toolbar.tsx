@@ -58,6 +58,8 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
   const offersCutting = hasRoomForTip && !disabled && hasWrite && hasOnlyRequests && isHealthy && !hasRedo;
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
+  // Heal takes the place of Partition, if it stands on the line or if a narrow row has no room for both.
+  const healsInstead = network?.heal !== undefined || (isSmall && hasCuts && !hasAllCards);
   const row = `ml-auto shrink-0 ${isSmall ? 'gap-1' : 'gap-2'}`;
 
   return (
@@ -93,7 +95,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
             Add node
           </Button>
         )}
-        {isFull && mayCut && !(hasTrafficButton && network?.heal) && !(hasRegions && isSmall) && (
+        {isFull && mayCut && !(hasTrafficButton && healsInstead) && !(hasRegions && isSmall) && (
           <Button
             {...look}
             disabled={disabled}
