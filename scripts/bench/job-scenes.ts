@@ -21,7 +21,11 @@ export const measureDemoStart = (checkout: string): Promise<Figures> =>
   withBenchPage(
     checkout,
     async ({ page, address, measure }) => {
-      const opened = await openPage(page, address);
+      // `openPage` sends a put, which closes the welcome card.
+      const opening = await measure(async () => {
+        await page.goto(address);
+        await page.locator('[data-node][data-state=live]').first().waitFor();
+      });
       const reading = await measure(() => page.waitForTimeout(READING_MS));
 
       const button = page.getByRole('button', { name: 'Watch the demo' });
@@ -30,7 +34,7 @@ export const measureDemoStart = (checkout: string): Promise<Figures> =>
         startMs = await button.evaluate(clickAndAwaitLesson);
       });
       return {
-        'ms to five live nodes': opened['five live nodes drawn'],
+        'ms of CPU until the nodes are drawn': 1000 * opening.browser,
         'ms of CPU before the click': 1000 * reading.browser,
         'ms from the click to the first step': startMs,
         'ms of CPU after the click': 1000 * browser,
