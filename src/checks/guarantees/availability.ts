@@ -3,7 +3,7 @@ import { firstAttemptOf } from '../../base/attempts';
 import { getOrInsert } from '../../base/collections';
 import type { RequestId } from '../../base/ids';
 import { LAB } from '../../trace/events/event';
-import { recordsIn } from '../../trace/projections/all-records';
+import { unansweredIn } from '../../trace/projections/all-records';
 import { obstacleText } from '../../trace/story/anomaly-text';
 import { shortReason } from '../../trace/story/statements/wording';
 import type { RequestRecord } from '../../trace/views/views';
@@ -50,7 +50,7 @@ export function unansweredRequests(run: Run): readonly RequestRecord[] {
   const mayHaveAny = run.events.some(({ kind }) => kind === 'NodePaused' || kind === 'RequestStalled');
   if (!mayHaveAny) return [];
 
-  const find = () => recordsIn(run.events).records.filter(({ outcome }) => outcome === 'unanswered');
+  const find = () => unansweredIn(run.events);
   return getOrInsert(unansweredByRun, run, find);
 }
 

@@ -2,8 +2,10 @@
 import type { Clock, Dot } from './event';
 
 /** Returns the clock's counter for the actor, or 0 if it has no entry. */
-export const counterOf = (clock: Clock, actor: string): number =>
-  clock.find((pair) => pair.actor === actor)?.counter ?? 0;
+export function counterOf(clock: Clock, actor: string): number {
+  for (const pair of clock) if (pair.actor === actor) return pair.counter;
+  return 0;
+}
 
 export const covers = (clock: Clock, dot: Dot): boolean => counterOf(clock, dot.actor) >= dot.counter;
 

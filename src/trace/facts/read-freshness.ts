@@ -11,7 +11,7 @@ import {
   recordAcknowledgedWrite,
   writesKnownAt,
 } from '../views/acknowledged-writes';
-import type { FactView, RequestRecord } from '../views/views';
+import type { FactView, RequestRecord, VersionNode } from '../views/views';
 import { isLateRepeatOver, isSameWrite } from './overwrite';
 import { outranks } from './replicas';
 
@@ -47,8 +47,10 @@ export function judgeRead(
 ): Pick<RequestRecord, 'missed' | 'wentBack'> {
   const { request, key, context, at, siblings = [] } = response;
   const versionOf = ({ dot }: { readonly dot: Dot }) => view.versions.get(key)?.versions.get(versionId(dot));
+  const siblingVersions = siblings.map(versionOf);
+  const isReturned = (version: VersionNode | undefined) => siblingVersions.some((each) => isSameWrite(each, version));
   const hasOnlyOlder = (write: AcknowledgedWrite) =>
-    siblings.every((sibling) => (versionOf(sibling)?.mintedAt ?? at) < (versionOf(write)?.mintedAt ?? 0));
+    siblingVersions.every((sibling) => (sibling?.mintedAt ?? at) < (versionOf(write)?.mintedAt ?? 0));
   // When a second coordinator takes over, one request has two versions. A read that has seen either has seen the write.
   const hasSeenOnlyTwin = ({ request, dot }: AcknowledgedWrite) =>
     !covers(context, dot) &&
@@ -57,9 +59,7 @@ export function judgeRead(
     );
   const newestMissed = (all: readonly AcknowledgedWrite[]) => {
     // To a client, the version that another attempt of a write made is that write.
-    const unseen = all
-      .filter((write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))))
-      .filter((write) => !hasSeenOnlyTwin(write));
+    const unseen = all.filter((write) => !isReturned(versionOf(write))).filter((write) => !hasSeenOnlyTwin(write));
     const writes = lastWrites(unseen, 1).filter(
       (write) => !(write.isTruncated || write.isSuperseded) || hasOnlyOlder(write),
     );
