@@ -134,7 +134,7 @@ test('text that a translator has replaced stays current, and no view lets it cha
 test('answers and figures keep their keys, values and nodes from a translator', async ({ page }) => {
   await page.goto('/#problem=moved-keys&seed=3');
   await expectProtectedData(page.locator('[data-answer]'), /^(?!none)([a-z]+|[A-Z])$/);
-  await expectProtectedData(page.locator('svg [data-name]'), /^[a-z]+: \d|^[A-Z]$/);
+  await expectProtectedData(page.locator('svg :is([data-bead], [data-key-name])'), /^[a-z]+: \d|^[A-Z]$/);
 
   const step = stepsOf('cap-theorem').findIndex(({ ask }) => JSON.stringify(ask ?? '').includes('“unsold”'));
   await page.goto(`/#lesson=cap-theorem/${step + 1}`);

@@ -30,6 +30,7 @@ export interface Placement {
 }
 
 export interface PlacementModel extends WalkModel {
+  readonly ring: Ring;
   /** Undefined without a key. */
   readonly placement: Placement | undefined;
   /** The replication factor. */

@@ -1,7 +1,7 @@
-// Draws a key's walk on a ring of beads: the lens, the arrow, the beads, the key and their labels.
+// Draws a ring of beads, and a key's walk on it: the lens, the arrow, the beads, the key and their labels.
 import type { ReactNode } from 'react';
 import { arcPath } from '../picture/geometry/band-path';
-import { type Point, pointAtAngle } from '../picture/geometry/ring-geometry';
+import { type Point, pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
 import { LabelMarks } from '../picture/label-marks';
 import { Arrow } from '../picture/picture';
 import { pathThrough } from '../picture/picture-layout';
@@ -13,6 +13,66 @@ interface WalkMarksProps {
   readonly layout: WalkLayout;
   /** Drawn above the lens and beneath the arrow. */
   readonly children?: ReactNode;
+}
+
+/** A key's dot, relative to that of the walk's key. */
+const DOT_SCALE = { given: 1, named: 0.75, unnamed: 0.37 };
+
+interface BeadRingProps extends WalkMarksProps {
+  /** Whether each token's range is drawn. REQUIRES: every token has a bead. */
+  readonly hasRanges?: boolean;
+}
+
+export function BeadRing({ layout, hasRanges = false, children }: BeadRingProps) {
+  const { model, centre, radius, halfWidth, zero, keyRadius, drawnAngle } = layout;
+
+  return (
+    <>
+      <circle cx={centre.x} cy={centre.y} r={radius} fill="none" stroke="var(--line-strong)" strokeWidth="2" />
+      {hasRanges && <Ranges layout={layout} />}
+      {zero !== undefined && (
+        <path
+          data-part="wrap"
+          d={`M${centre.x} ${centre.y - radius - halfWidth}v${2 * halfWidth}`}
+          stroke="var(--ink-2)"
+          strokeWidth="1.5"
+        />
+      )}
+      <WalkMarks layout={layout}>
+        {children}
+        {model.otherKeys?.map((other) => {
+          const { x, y } = pointAtAngle(centre, radius, drawnAngle(other));
+          const named = model.numberOf ? 'given' : 'named';
+          const r = keyRadius * DOT_SCALE[other.name === undefined ? 'unnamed' : named];
+          return <circle key={other.key} data-key={other.key} cx={x} cy={y} r={r} fill="var(--ink-2)" />;
+        })}
+      </WalkMarks>
+    </>
+  );
+}
+
+const RANGE_PX = { margin: 2, gap: 3 };
+
+/** A range is a rounded strip that begins after the previous bead, and ends around its own. */
+function Ranges({ layout: { model, beads, centre, radius, halfWidth, spacing } }: { readonly layout: WalkLayout }) {
+  const half = halfWidth + RANGE_PX.margin;
+  const clearance = spacing.bead / 2 + (half + RANGE_PX.margin + RANGE_PX.gap) / radius;
+
+  return (
+    <g transform={`translate(${centre.x} ${centre.y})`} fill="none" strokeWidth={2 * half} strokeLinecap="round">
+      {beads.map(({ token, node, angle }, i) => {
+        const previous = (beads.at(i - 1)?.angle ?? 0) - (i === 0 ? TURN : 0);
+        return (
+          <path
+            key={token}
+            data-range={node}
+            d={arcPath(radius, { start: Math.min(previous + clearance, angle), end: angle })}
+            stroke={`color-mix(in srgb, ${model.colourOf?.(node) ?? 'var(--ink-2)'} 28%, var(--stage))`}
+          />
+        );
+      })}
+    </g>
+  );
 }
 
 export function WalkMarks({ layout, children }: WalkMarksProps) {

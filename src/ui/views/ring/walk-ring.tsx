@@ -16,7 +16,7 @@ import { ticksBeside } from './walk/beads';
 import { ringTargetAt } from './walk/ring-target';
 import { walkOf } from './walk/walk';
 import { type WalkLayout, withLabels } from './walk/walk-layout';
-import { WalkMarks } from './walk-marks';
+import { BeadRing } from './walk-marks';
 
 /** How far labels may reach into the frame's padding, in units of the font size. */
 const OVERHANG_EM = { x: 0.9, y: 0.4 };
@@ -25,8 +25,6 @@ const TICK_PX = { plain: 3.5, marked: 8 };
 const HALO_PX = 2;
 const MIN_RADIUS_FOR_TEXT_EM = 6.5;
 
-/** A key's dot, relative to that of the walk's key. */
-const DOT_SCALE = { named: 0.62, unnamed: 0.3 };
 const NO_KEYS: readonly KnownKey[] = [];
 
 interface WalkRingProps extends FigureRoom {
@@ -55,7 +53,7 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
     () => (probe === undefined ? atRest : drawingOf(probed(model, probe, keys), { width, height, fontPx })),
     [atRest, probe, model, keys, width, height, fontPx],
   );
-  const { centre, radius, beads, halfWidth, zero, keyRadius, drawnAngle } = layout;
+  const { centre, radius, beads, halfWidth } = layout;
 
   // The marks move with the probe, so the pointer is compared with their places at rest.
   const targetOf = ({ clientX, clientY, currentTarget }: MouseEvent) => {
@@ -98,23 +96,9 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
           strokeWidth={2 * halfWidth + 2 * HALO_PX}
         />
       )}
-      <circle cx={centre.x} cy={centre.y} r={radius} fill="none" stroke="var(--line-strong)" strokeWidth="2" />
-      {zero !== undefined && (
-        <path
-          data-part="wrap"
-          d={ticksPath(layout, [{ angle: 0 }], halfWidth)}
-          stroke="var(--ink-2)"
-          strokeWidth="1.5"
-        />
-      )}
-      <WalkMarks layout={layout}>
+      <BeadRing layout={layout}>
         <path data-part="token" d={plainTicks} stroke="var(--field-line)" />
-        {layout.model.otherKeys?.map((other) => {
-          const { x, y } = pointAtAngle(centre, radius, drawnAngle(other));
-          const r = keyRadius * DOT_SCALE[other.name === undefined ? 'unnamed' : 'named'];
-          return <circle key={other.key} data-key={other.key} cx={x} cy={y} r={r} fill="var(--ink-2)" />;
-        })}
-      </WalkMarks>
+      </BeadRing>
       {(placement ?? probe ?? keys[0]) === undefined && radius >= MIN_RADIUS_FOR_TEXT_EM * fontPx && (
         <text {...centre} {...CENTRED} fontSize={fontPx} fill="var(--ink-2)">
           {countOf(ring.tokens.length, model.noun)}

@@ -8,14 +8,16 @@ import type { RequestView } from '../../../../trace/views/views';
 import { type Size, useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { verdictOf } from '../../../selectors/request-summary';
-import { layOutFigure } from '../../../views/network/layout/figure-layout';
-import { RingFigure } from '../../../views/network/ring-figure';
 import { NODE_LOOKS } from '../../../views/picture/geometry/label';
-import { boxAround, boxesAlong } from '../../../views/picture/geometry/label-placement';
+import { boxAround, boxesAlong, centreOf, insetBox } from '../../../views/picture/geometry/label-placement';
 import { linkSegment } from '../../../views/picture/geometry/message-paths';
-import { interpolatePoint, pointAtAngle, TURN } from '../../../views/picture/geometry/ring-geometry';
+import { angleOf, interpolatePoint, rangeAt, TURN, tokenAt } from '../../../views/picture/geometry/ring-geometry';
 import { LabelMarks } from '../../../views/picture/label-marks';
 import { Arrow } from '../../../views/picture/picture';
+import { layOutBeads } from '../../../views/ring/walk/bead-ring';
+import { walkOf } from '../../../views/ring/walk/walk';
+import { withLabels } from '../../../views/ring/walk/walk-layout';
+import { BeadRing } from '../../../views/ring/walk-marks';
 
 interface SystemRequestProps {
   readonly opened: NodeId;
@@ -31,7 +33,8 @@ interface SystemRequestProps {
 
 const MAX_NODES = 12;
 const CLIENT = { width: 112, height: 44 };
-const ROLE_LOOKS = { down: 'down', replica: 'plain', fallback: 'fallback', '': 'bystander' } as const;
+const CAPTION = { width: 100, height: 40 };
+const OPENED_HALO_PX = 4;
 
 /** `facing` is the angle at which the opened node faces its parts. */
 function arrange({ width, height }: Size, isSmall: boolean) {
@@ -41,11 +44,11 @@ function arrange({ width, height }: Size, isSmall: boolean) {
     : { x: width / 2 - 12, y: height / 2 + 40 };
   const client = isSmall ? { x: Math.max(58, centre.x - 280), y: height / 2 } : { x: 70, y: 30 };
   return {
-    layout: { width, height, centre, outer, inner: outer - (isSmall ? 5 : 10) },
+    circle: { centre, radius: outer },
     client: boxAround(client, CLIENT.width, CLIENT.height),
     facing: isSmall ? 4.1 : 0.7,
     fontPx: isSmall ? 12 : 14,
-    nameFontPx: isSmall ? 12 : 18,
+    nameFontPx: isSmall ? 12 : 17,
     caption: isSmall
       ? { left: Math.min(centre.x + outer + 60, width - 34), top: 0 }
       : { left: centre.x - outer * 0.55, top: centre.y + outer * 0.38 },
@@ -58,26 +61,29 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
   const { view } = useView();
   const [frame, { width, height } = { width: 0, height: 0 }] = useSize<HTMLDivElement>();
   const isSmall = isNarrow || height < 340;
-  const { layout, client, facing, fontPx, nameFontPx, caption } = arrange({ width, height }, isSmall);
+  const { circle, client, facing, fontPx, nameFontPx, caption } = arrange({ width, height }, isSmall);
 
   const ring = ringOf(config, view.ring.changes);
   const order = ring.walk(ring.tokenOf(keyName)).slice(0, MAX_NODES);
-  const angleAt = (place: number) => facing + (TURN * (place - order.indexOf(opened))) / order.length;
-  const pointOf = (node: NodeId) => pointAtAngle(layout.centre, layout.outer, angleAt(order.indexOf(node)));
-  const boxOf = (node: NodeId) => boxAround(pointOf(node), 2.4 * nameFontPx, 1.9 * nameFontPx);
+  const angleAt = (place: number) => (facing + TURN + (TURN * (place - order.indexOf(opened))) / order.length) % TURN;
+  const tokens = order
+    .map((node, place) => ({ node, token: tokenAt(angleAt(place)) }))
+    .sort((a, b) => angleOf(a.token) - angleOf(b.token));
+  const evenRing = { ...ring, tokens, nodes: order };
 
-  const roleOf = (node: NodeId, place: number): keyof typeof ROLE_LOOKS => {
-    if (isDown(view, node)) return 'down';
-    if (place < config.n) return 'replica';
-    return request?.targets.some((target) => target.node === node) ? 'fallback' : '';
+  const down = order.filter((node) => isDown(view, node));
+  const replicas = order.slice(0, config.n);
+  const fallbacks = order.slice(config.n).filter((node) => request?.targets.some((target) => target.node === node));
+  const start = angleAt(-0.5);
+  const model = {
+    ring: evenRing,
+    walk: walkOf(evenRing, { start, first: rangeAt(tokens, start) }, { replicas, fallbacks }),
+    keyNames: [...(isSmall ? [] : [`hash(${keyName})`]), 'key'],
+    down,
+    states: new Map(down.map((node) => [node, 'down'])),
   };
-  const tokens = order.map((name, place) => {
-    const role = roleOf(name, place);
-    const look = NODE_LOOKS[name === opened ? 'acting' : ROLE_LOOKS[role]];
-    const notes =
-      role === '' ? [] : [{ text: role, fill: role === 'down' ? 'var(--bad)' : 'var(--ink-2)', weight: 400 }];
-    return { ...look, name, angle: angleAt(place), fontPx: nameFontPx, notes };
-  });
+  const beads = layOutBeads(model, { bounds: { x: 0, y: 0, width, height }, fontPx: nameFontPx, circle });
+  const boxOf = (node: NodeId) => beads.beads.find((bead) => bead.node === node)?.label.box ?? client;
 
   const messages = [
     { from: client, node: opened, isSent: request !== undefined, standsInFor: undefined },
@@ -87,19 +93,22 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
     return segment === undefined ? [] : { ...message, ...segment };
   });
 
-  const keys = [{ name: keyName, angle: angleAt(-0.5), notes: [{ text: isSmall ? 'key' : `hash(${keyName})` }] }];
-  const walk = tokens.slice(0, config.n).map((token) => ({ ...token, text: '', paint: 'var(--accent)' }));
-  const taken = [client, ...messages.flatMap(({ a, b }) => boxesAlong((t) => interpolatePoint(a, b, t)))];
-  const figure = layOutFigure({ tokens, keys, walk }, layout, fontPx, taken);
+  const taken = [client, { x: caption.left, y: caption.top, ...CAPTION }, ...messages.flatMap(({ a, b }) => boxesAlong((t) => interpolatePoint(a, b, t)))];
+  const layout = withLabels(beads, taken);
 
   const status = request?.outcome === 'running' ? '…' : request && verdictOf(request).text.split(' · ')[0];
   const lines = [
     { text: request?.client ?? 'Client' },
     ...(request ? [{ text: `${request.op}: ${status}`, fill: 'var(--accent)' }] : []),
   ];
-  const { x, y } = pointOf(opened);
+  const { x, y } = centreOf(boxOf(opened));
+  const halo = insetBox(boxOf(opened), -OPENED_HALO_PX, -OPENED_HALO_PX);
 
-  const roles = tokens.map(({ name, notes: [role] }) => (role ? `${name} (${role.text})` : name));
+  const roles = order.map((node) => {
+    const [role] =
+      Object.entries({ down, replica: replicas, fallback: fallbacks }).find(([, nodes]) => nodes.includes(node)) ?? [];
+    return role ? `${node} (${role})` : node;
+  });
   const receivers = messages.flatMap(({ node, isSent }) => (isSent && node !== opened ? node : []));
   const description = [
     `Ring, clockwise from the hash of “${keyName}”: ${roles.join(', ')}.`,
@@ -114,7 +123,8 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
           d={`M${x} ${y}${isNarrow ? `L8 ${height}H${width - 8}` : `L${width} 8V${height - 8}`}Z`}
           className="fill-accent/10"
         />
-        <RingFigure figure={figure}>
+        <BeadRing layout={layout}>
+          <rect {...halo} rx={halo.height / 2} fill="var(--panel)" stroke="var(--ink)" strokeWidth="2" />
           {messages.map(({ node, a, b, isSent, standsInFor }) => (
             <Arrow
               key={node}
@@ -124,7 +134,7 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
               strokeDasharray={standsInFor && '5 4'}
             />
           ))}
-        </RingFigure>
+        </BeadRing>
         <LabelMarks labels={[{ lines, box: client, fontPx, frame: NODE_LOOKS.plain.frame }]} />
       </svg>
       <p style={caption} className="absolute flex flex-col text-center text-xs leading-tight text-ink-2">

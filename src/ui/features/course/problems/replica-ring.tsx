@@ -7,10 +7,11 @@ import { useLab, useView } from '../../../context/lab-context';
 import { arcPath } from '../../../views/picture/geometry/band-path';
 import { pointAtAngle, TURN } from '../../../views/picture/geometry/ring-geometry';
 import { CENTRED, UNTRANSLATED } from '../../../views/picture/geometry/text-fit';
+import type { WalkLayout } from '../../../views/ring/walk/walk-layout';
 import { ProblemRing } from './problem-ring';
-import { numberScale, RING } from './problem-ring-layout';
 
-const OUTER_LANE = RING.inner - 34;
+/** From the beads to the outermost lane. */
+const LANE_GAP = 22;
 const LANE_WIDTH = 27;
 const ALL_LANES_WIDTH = 125;
 
@@ -34,9 +35,7 @@ export function ReplicaRing() {
     >
       {figure !== undefined && (
         <div className="flex size-full min-h-0 max-w-4xl min-w-0 flex-1 justify-center">
-          <ProblemRing givens={figure}>
-            <Lanes figure={figure} replicas={replicas} />
-          </ProblemRing>
+          <ProblemRing givens={figure}>{(layout) => <Lanes {...{ figure, replicas, layout }} />}</ProblemRing>
         </div>
       )}
       <div className="max-h-full overflow-y-auto text-xs sm:w-1/3 sm:max-w-sm lg:text-base">
@@ -69,11 +68,14 @@ export function ReplicaRing() {
 interface LanesProps {
   readonly figure: RingFigure;
   readonly replicas: readonly PlacedReplica[];
+  readonly layout: WalkLayout;
 }
 
 /** Each key has a line that runs clockwise from its hash, with a disc at each node that stores it. */
-function Lanes({ figure, replicas }: LanesProps) {
-  const { angleOf } = numberScale(figure);
+function Lanes({ figure, replicas, layout }: LanesProps) {
+  const { model, centre, beads, drawnAngle, keyAngle = 0 } = layout;
+  const outerLane = layout.radius - layout.halfWidth - LANE_GAP;
+  const angleOf = (number: number) => beads.find(({ token }) => model.numberOf?.(token) === `${number}`)?.angle ?? 0;
   const pointAt = (angle: number, radius: number) => pointAtAngle({ x: 0, y: 0 }, radius, angle);
   const width = Math.min(LANE_WIDTH, ALL_LANES_WIDTH / figure.keys.length);
   const lanes = figure.keys.map(({ name, token }, i) => {
@@ -85,13 +87,19 @@ function Lanes({ figure, replicas }: LanesProps) {
         .filter(({ key, node }) => key === name && node === place.node)
         .map((replica) => ({ ...replica, angle: angleOf(place.token) })),
     );
-    return { name, start: angleOf(token), radius: OUTER_LANE - (figure.keys.length - 1 - i) * width, stops };
+    const place = model.otherKeys?.[i];
+    return {
+      name,
+      start: place ? drawnAngle(place) : keyAngle,
+      radius: outerLane - (figure.keys.length - 1 - i) * width,
+      stops,
+    };
   });
 
   return (
-    <g transform={`translate(${RING.centre.x} ${RING.centre.y})`} {...CENTRED}>
+    <g transform={`translate(${centre.x} ${centre.y})`} {...CENTRED}>
       {lanes.map(({ name, start, radius, stops }) => {
-        const { x, y } = pointAt(start, RING.inner);
+        const { x, y } = pointAt(start, layout.radius);
         const arc = arcPath(radius, { start, end: start + (((stops.at(-1)?.angle ?? start) - start + TURN) % TURN) });
         const colour = stops.some(({ state }) => state === 'new') ? 'stroke-accent' : 'stroke-line-strong';
         return (

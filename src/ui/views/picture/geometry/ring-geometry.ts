@@ -62,9 +62,12 @@ export function layoutRing(
 
 export const angleOf = (token: bigint): number => (Number(BigInt.asUintN(64, token + HALF_TOKENS)) / ALL_TOKENS) * TURN;
 
+/** The inverse of `angleOf`. REQUIRES: an angle from 0 to less than 2π. */
+export const tokenAt = (angle: number): bigint => BigInt(Math.floor((angle / TURN) * ALL_TOKENS)) - HALF_TOKENS;
+
 /** Returns the index of the range at an angle, which is the index of the next token clockwise. */
 export function rangeAt(tokens: readonly Token[], angle: number): number {
-  const place = BigInt(Math.floor((angle / TURN) * ALL_TOKENS)) - HALF_TOKENS;
+  const place = tokenAt(angle);
   const next = countWhile(tokens, ({ token }) => token < place);
   return next === tokens.length ? 0 : next;
 }

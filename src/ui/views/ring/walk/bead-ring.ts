@@ -1,13 +1,12 @@
 // Fits the hash ring into its room, and gives each bead its box and its look.
 import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
-import type { Ring } from '../../../../lab/settings/ring-queries';
 import { NODE_LOOKS, type NodeLook, type PlacedLabel } from '../../picture/geometry/label';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
 import { type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { type Bead, type BeadSpacing, type Beads, magnifyBeads, spreadAllBeads } from './beads';
-import type { Place, Walk } from './walk';
+import type { Place, TokenRing, Walk } from './walk';
 
 export interface KnownKey extends Place {
   readonly key: string;
@@ -17,7 +16,7 @@ export interface KnownKey extends Place {
 
 /** What the drawing shows. It has nothing that a lesson hides. */
 export interface WalkModel {
-  readonly ring: Ring;
+  readonly ring: TokenRing;
   /** Undefined without a key. It has no steps while the replicas are secret. */
   readonly walk: Walk | undefined;
   /** The texts that can name the key, longest first. */
@@ -31,12 +30,20 @@ export interface WalkModel {
   readonly hasOnlyWalk?: boolean;
   /** The name of the place at the top, where the hashes wrap around. */
   readonly zero?: string | undefined;
+  /** Set if the positions are a problem's givens. Every token, number and key is then drawn, however crowded. */
+  readonly numberOf?: (token: bigint) => string;
+  /** A word for some nodes, such as "joins". It stands at each of their tokens. */
+  readonly states?: ReadonlyMap<string, string> | undefined;
+  /** Set only in a picture without versions, because a colour must not mean both. */
+  readonly colourOf?: (node: NodeId) => string;
 }
 
 export interface WalkRoom {
   /** Everything stays inside it. */
   readonly bounds: Box;
   readonly fontPx: number;
+  /** Set if the ring is a part of a larger picture. By default, it fills the bounds. */
+  readonly circle?: { readonly centre: Point; readonly radius: number };
 }
 
 export interface RingOfBeads extends Omit<Beads, 'beads'> {
@@ -60,7 +67,9 @@ const MAX_NAMED_TOKENS = 40;
 const COMFORTABLE_SHARE = 0.88;
 /** Beyond the whole ring, the gaps between the beads shrink, which is better than losing their names. */
 const CROWDED_SHARE = 1.12;
-const MAX_NAME_CHARACTERS = { roomy: 8, low: 5 };
+const MAX_NAME_CHARACTERS = { given: 16, roomy: 8, low: 5 };
+/** Many givens with long names shrink to this size, so that none covers another. */
+const MIN_GIVEN_FONT_PX = 4;
 /** The font is chosen for a lens of this many beads, and not for the key's own, so that every key has the same ring. */
 const LENS_BEADS = 17;
 /** In units of the font size. */
@@ -72,12 +81,15 @@ const LENS_PADDING_PX = 3;
 
 export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
   const { tokens } = model.ring;
-  const largestPx = Math.max(LABEL_FONT_PX, Math.floor(room.fontPx));
-  const sizes = Array.from({ length: largestPx - LABEL_FONT_PX + 1 }, (_, i) => sizeRing(model, room, largestPx - i));
-  const smallest = sizeRing(model, room, LABEL_FONT_PX);
+  const hasGivens = model.numberOf !== undefined;
+  const leastPx = hasGivens ? MIN_GIVEN_FONT_PX : LABEL_FONT_PX;
+  const largestPx = Math.max(leastPx, Math.floor(room.fontPx));
+  const sizes = Array.from({ length: largestPx - leastPx + 1 }, (_, i) => sizeRing(model, room, largestPx - i));
+  const smallest = sizeRing(model, room, leastPx);
   const shareOf = (count: number, { spacing }: RingSize) => (count * (spacing.bead + spacing.gap)) / TURN;
 
-  const namesAll = tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE;
+  const namesAll =
+    hasGivens || (tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE);
   const count = namesAll ? tokens.length : LENS_BEADS;
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
   const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);
@@ -96,19 +108,21 @@ type RingSize = ReturnType<typeof sizeRing>;
 const beadWidth = (name: string, fontPx: number): number =>
   Math.max(EM.bead * fontPx, estimateWidth(name, fontPx) + EM.padding * fontPx);
 
-function sizeRing({ ring }: WalkModel, { bounds }: WalkRoom, fontPx: number) {
+function sizeRing({ ring, numberOf }: WalkModel, { bounds, circle }: WalkRoom, fontPx: number) {
   const isLow = bounds.height < LOW_RING_PX;
-  const nameOf = (node: NodeId) => truncateMiddle(node, MAX_NAME_CHARACTERS[isLow ? 'low' : 'roomy']);
+  const characters = numberOf ? MAX_NAME_CHARACTERS.given : MAX_NAME_CHARACTERS[isLow ? 'low' : 'roomy'];
+  const nameOf = (node: NodeId) => truncateMiddle(node, characters);
   const longest = ring.nodes.reduce((most, node) => (node.length >= most.length ? node : most));
   const width = beadWidth(nameOf(longest), fontPx);
   const beadHeight = EM.bead * fontPx;
   const across = (bounds.width - width) / 2 - MARGIN.xEm * fontPx;
   const down = (bounds.height - beadHeight) / 2 - (isLow ? MARGIN.lowPx : MARGIN.yEm * fontPx + MARGIN.yPx);
-  const radius = Math.max(0.6 * width, Math.min(across, down, EM.maxRadius * fontPx));
+  const radius = Math.max(0.6 * width, circle?.radius ?? Math.min(across, down, EM.maxRadius * fontPx));
+  const centre = circle?.centre ?? centreOf(bounds);
 
   const angleOfChord = (px: number) => 2 * Math.asin(px / 2 / radius);
   const spacing = { bead: angleOfChord(width), gap: angleOfChord(EM.gap * fontPx) };
-  return { centre: centreOf(bounds), radius, fontPx, beadHeight, keyRadius: EM.key * fontPx, spacing, nameOf };
+  return { centre, radius, fontPx, beadHeight, keyRadius: EM.key * fontPx, spacing, nameOf };
 }
 
 const LOOKS = {
@@ -118,10 +132,13 @@ const LOOKS = {
   skipped: { ink: 'var(--ink-2)', frame: { fill: 'var(--panel)', stroke: 'var(--field-line)', isDashed: true } },
 } as const;
 
-function lookOf({ down, cutOff = [] }: WalkModel, { node, step, more, scale }: Bead): NodeLook {
+function lookOf({ down, cutOff = [], states, colourOf }: WalkModel, { node, step, more, scale }: Bead): NodeLook {
   if (more !== undefined) return NODE_LOOKS.plain;
   if (down.includes(node)) return NODE_LOOKS.down;
-  if (step === undefined) return scale < 1 ? NODE_LOOKS.bystander : LOOKS.passive;
+  if (step === undefined) {
+    const { ink, frame } = scale < 1 ? NODE_LOOKS.bystander : LOOKS.passive;
+    return { ink, frame: { ...frame, stroke: colourOf?.(node) ?? frame.stroke, isDashed: states?.has(node) === true } };
+  }
   return cutOff.includes(node) ? NODE_LOOKS.down : LOOKS[step.kind];
 }
 

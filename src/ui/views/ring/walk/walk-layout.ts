@@ -3,6 +3,7 @@
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { type Label, NODE_LOOKS, type PlacedLabel, placeLabel } from '../../picture/geometry/label';
 import {
+  around,
   type Band,
   type Box,
   besideBand,
@@ -30,16 +31,17 @@ const FAR = [9, 14, 20, 27, 34, 42, 50, 60, 72, 86];
 const CORNER_PX = 2;
 const inside = (gaps: readonly number[]) => gaps.map((gap) => -gap);
 
-/** Places the labels in the order of their importance. One that has no room is left out. */
-export function withLabels(ring: RingOfBeads): WalkLayout {
+/** Places the labels in the order of their importance. One that has no room is left out, unless it is a given. */
+export function withLabels(ring: RingOfBeads, obstacles: readonly Box[] = []): WalkLayout {
   const { model, room, centre, radius, halfWidth, beads, keyAngle } = ring;
   const band = { centre, inner: radius - halfWidth, outer: radius + halfWidth };
   // A round bead leaves the corners of its box free.
-  const taken = beads.map(({ label: { box } }) => insetBox(box, CORNER_PX, CORNER_PX));
+  const taken = [...obstacles, ...beads.map(({ label: { box } }) => insetBox(box, CORNER_PX, CORNER_PX))];
 
   const placeAll = (labels: readonly Label[], reserved: readonly Box[] = []) =>
     labels.flatMap((label) => {
-      const placed = placeLabel(label, labelPlacer(room.bounds, [...taken, ...reserved], band));
+      const place = labelPlacer(room.bounds, [...taken, ...reserved], band);
+      const placed = placeLabel(label, place) ?? (model.numberOf && placeLabel(anywhere(label, room.bounds), place));
       if (placed === undefined) return [];
 
       const { box, subject } = placed;
@@ -48,6 +50,7 @@ export function withLabels(ring: RingOfBeads): WalkLayout {
       return placed;
     });
 
+  const numbers = placeAll(beads.flatMap((bead) => numberLabel(band, ring, bead)));
   const ordinals = placeAll(beads.flatMap((bead) => ordinalLabel(band, ring, bead)));
   const keyLine =
     keyAngle === undefined
@@ -70,8 +73,15 @@ export function withLabels(ring: RingOfBeads): WalkLayout {
     ordinals.map(({ box }) => insetBox(box, -2 * ring.fontPx, 0)),
   );
   const others = placeAll((model.otherKeys ?? []).flatMap((other) => otherKeyLabel(band, ring, other)));
-  return { ...ring, labels: [...ordinals, ...notes, ...key, ...lens, ...zero, ...others] };
+  return { ...ring, labels: [...numbers, ...ordinals, ...notes, ...key, ...lens, ...zero, ...others] };
 }
+
+/** A label without room beside its subject is small, and at the end of a longer line. */
+const anywhere = (label: Label, { width }: Box): Label => ({
+  ...label,
+  fontPx: LABEL_FONT_PX,
+  zones: label.subject ? [around(label.subject, width)] : [],
+});
 
 const isStop = ({ step }: Bead): boolean => step?.rank !== undefined;
 
@@ -85,16 +95,29 @@ const lineBoxes = (from: Point, to: Point): readonly Box[] =>
 
 const smallPx = ({ fontPx }: RingOfBeads): number => Math.max(LABEL_FONT_PX, 0.86 * fontPx);
 
+function numberLabel(band: Band, { model, fontPx, radius }: RingOfBeads, { token, node, angle }: Bead): Label[] {
+  if (model.numberOf === undefined) return [];
+
+  const forms = [[{ text: model.numberOf(token), weight: 400 }]];
+  const zones = [besideBand(band, angle, [...NEAR, ...FAR], [0])];
+  const subject = pointAtAngle(band.centre, radius, angle);
+  return [{ fontPx: Math.max(LABEL_FONT_PX, fontPx), forms, zones, subject, data: { 'data-number': node } }];
+}
+
+/** Stands outside the ring, unless the tokens' numbers do. */
 function ordinalLabel(band: Band, ring: RingOfBeads, { angle, step, more }: Bead): Label[] {
   if (step?.kind !== 'replica' || step.rank === undefined || more !== undefined) return [];
 
   const forms = [[{ text: ordinal(step.rank), fill: 'var(--accent)', weight: 700, isProse: true }]];
-  const zones = [NEAR, inside(NEAR)].map((gaps) => besideBand(band, angle, gaps, [0, -0.03, 0.03]));
+  const sides = ring.model.numberOf ? [inside(NEAR), NEAR] : [NEAR, inside(NEAR)];
+  const zones = sides.map((gaps) => besideBand(band, angle, gaps, [0, -0.03, 0.03]));
   return [{ part: 'preference-list', fontPx: smallPx(ring), forms, zones }];
 }
 
 /** Says what a bead on the walk is, unless it is a running replica. Returns the alternatives, longest first. */
-function notesOf({ ring, down, cutOff = [] }: WalkModel, { node, step, more }: Bead): readonly string[] {
+function notesOf({ ring, down, cutOff = [], states }: WalkModel, { node, step, more }: Bead): readonly string[] {
+  const state = states?.get(node);
+  if (state !== undefined) return [state];
   if (step === undefined) return [];
   if (more !== undefined) return ['more'];
   if (step.reason === 'again') return node.length > 5 ? ['again'] : [`${node} again`, 'again'];
@@ -109,7 +132,9 @@ function notesOf({ ring, down, cutOff = [] }: WalkModel, { node, step, more }: B
 function noteLabel(model: WalkModel, band: Band, ring: RingOfBeads, bead: Bead): Label[] {
   const { angle, step } = bead;
   const colour = step?.kind === 'fallback' ? 'var(--warn)' : QUIET.fill;
-  const isFault = step?.reason === undefined && [...model.down, ...(model.cutOff ?? [])].includes(bead.node);
+  const isFault =
+    step?.reason === undefined &&
+    [...model.down, ...(model.cutOff ?? []), ...(model.states?.keys() ?? [])].includes(bead.node);
   const forms = notesOf(model, bead).map((text) => [{ ...QUIET, text, fill: isFault ? NODE_LOOKS.down.ink : colour }]);
   if (forms.length === 0) return [];
 
@@ -136,7 +161,7 @@ function otherKeyLabel(band: Band, ring: RingOfBeads, other: KnownKey): Label[] 
   if (other.name === undefined) return [];
 
   const angle = ring.drawnAngle(other);
-  const forms = [[{ text: other.name, fill: 'var(--ink)', weight: 500 }]];
+  const forms = [[{ text: other.name, fill: 'var(--ink)', weight: ring.model.numberOf ? 700 : 500 }]];
   const zones = [[0], [-0.12, 0.12, -0.25, 0.25]].flatMap((turns) =>
     [inside(FAR), FAR].map((gaps) => besideBand(band, angle, gaps, turns)),
   );

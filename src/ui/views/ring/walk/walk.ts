@@ -3,6 +3,9 @@ import type { NodeId } from '../../../../base/ids';
 import type { Ring } from '../../../../lab/settings/ring-queries';
 import { angleOf, TURN } from '../../picture/geometry/ring-geometry';
 
+/** What a walk needs of a ring. A problem's ring has no cluster behind it. */
+export type TokenRing = Pick<Ring, 'tokens' | 'nodes' | 'datacenters'>;
+
 export interface WalkStep {
   readonly node: NodeId;
   readonly token: bigint;
@@ -40,7 +43,7 @@ export interface WalkTargets {
   readonly isPerDatacenter?: boolean | undefined;
 }
 
-export function walkOf(ring: Ring, { start, first }: Place, targets: WalkTargets): Walk {
+export function walkOf(ring: TokenRing, { start, first }: Place, targets: WalkTargets): Walk {
   const { replicas, fallbacks, isPerDatacenter } = targets;
   const { tokens, datacenters } = ring;
   // A node that has left the ring can still hold a hint.
