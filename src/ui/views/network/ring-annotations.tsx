@@ -14,6 +14,7 @@ import { type Label, NODE_LOOKS } from '../picture/geometry/label';
 import { alongBand } from '../picture/geometry/label-placement';
 import { angleOf } from '../picture/geometry/ring-geometry';
 import { useStableValue } from '../picture/use-stable-value';
+import { BandWalk, boxesOfWalk, layOutBandWalk } from './band/band-walk';
 import type { LayerProps } from './cards/use-network';
 import { ClientLayer } from './clients/client-layer';
 import { ContextCards } from './clients/context-cards';
@@ -72,10 +73,13 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
 
   const { clients } = annotations;
   const headings = panelHeadings(frame, network, annotations.summaries, hidden);
-  const docks = useDocks({ frame, scene, network, view }, annotations, headings);
+  const key = scene.selectedKey;
+  const walk = layOutBandWalk(frame, key);
+  const walkBoxes = boxesOfWalk(walk);
+  const docks = useDocks({ frame, scene, network, view }, annotations, headings, walkBoxes);
 
   const context: LabelContext = {
-    ...{ frame, scene, network, headings },
+    ...{ frame, scene, network, headings, walkBoxes },
     docks,
     setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
     keys: () => lab.trace.latest().versions.keys(),
@@ -97,6 +101,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
         <ClientLayer {...{ frame, scene, network, view, clients, docks }} />
       )}
       {frame.stage.shape === 'wide' && <ContextCards {...{ frame, network, view, clients }} />}
+      {key && walk && <BandWalk {...{ frame, walk }} title={`${key.isNamed ? key.name : 'The key'} ${key.token}`} />}
       <LabelLayer placed={placed} />
       {hasHeader && (
         <NetworkHeader

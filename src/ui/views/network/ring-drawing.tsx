@@ -19,7 +19,6 @@ const RingSuspicions = prefetchedComponent(async () => (await import('./ring-ove
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
-const KeyWalkMarks = prefetchedComponent(async () => (await import('./band/key-walk-marks')).KeyWalkMarks);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
@@ -62,13 +61,7 @@ export function RingDrawing(props: RingDrawingProps) {
 }
 
 /** A hovered node's ranges stand out. */
-function HashRing({
-  frame,
-  scene: { heat, dots, joined, selectedKey, shows },
-  network,
-  view,
-  target,
-}: RingDrawingProps) {
+function HashRing({ frame, scene: { heat, dots, joined, shows }, network, view, target }: RingDrawingProps) {
   const { layout, nodes, arcs, indexOf } = frame;
   const hidesOwners = !shows.owners;
   const selectedNode = useUiStore((ui) => ui.selectedNode);
@@ -100,9 +93,6 @@ function HashRing({
       {frame.join ? <JoinRanges frame={frame} /> : <MovingRanges frame={frame} view={view} />}
       <TokenMarks frame={frame} marked={hidesOwners || heat !== undefined ? undefined : hoveredNode} />
       <KeyDots indexOf={indexOf} dots={dots} hovered={target?.kind === 'key' ? target.key : undefined} />
-      {selectedKey?.marks !== undefined && (
-        <KeyWalkMarks band={layout} marks={selectedKey.marks} title={`${selectedKey.name} ${selectedKey.token}`} />
-      )}
     </g>
   );
 }

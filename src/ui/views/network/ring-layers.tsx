@@ -154,9 +154,6 @@ function selectTarget(target: Target | undefined): void {
       selectKeyAndFillForm(target.key);
       choose({ explained: 'key' });
       return;
-    case 'badge':
-      choose({ explained: 'key' });
-      return;
     case 'range':
       choose({ explained: target.range });
       return;

@@ -5,7 +5,7 @@ import { linkSegment } from './geometry/message-paths';
 import { CENTRED, UNTRANSLATED } from './geometry/text-fit';
 
 export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
-  return labels.map(({ lines, box, fontPx, frame, subject, title, part, data }) => {
+  return labels.map(({ lines, box, fontPx, frame, subject, part, data }) => {
     const { x, y } = centreOf(box);
     const heightOf = (count: number) =>
       lines.slice(0, count).reduce((sum, { em = 1 }) => sum + em * LINE_EM * fontPx, 0);
@@ -14,7 +14,6 @@ export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[]
 
     return (
       <g key={`${box.x} ${box.y}`} data-part={part} {...data} {...CENTRED}>
-        {title && <title>{title}</title>}
         {edge && (
           <path d={`M${edge.x} ${edge.y}L${subject.x} ${subject.y}`} stroke={frame?.stroke ?? 'var(--field-line)'} />
         )}

@@ -103,34 +103,40 @@ export function WalkMarks({ layout, children }: WalkMarksProps) {
 const HEAD_PX = 11;
 const HEAD_EM = 0.72;
 
-/** One arrow along the ring, from the key to the edge of the last bead. */
-function WalkArrow({ layout: { beads, keyAngle, radius, fontPx } }: { readonly layout: WalkLayout }) {
+/** The length of an arrow that shows only the direction. */
+const DIRECTION_EM = 3.2;
+const CASING_PX = 3;
+
+/** One arrow along the ring, from the key to the edge of the last bead. Its casing sets it off from a coloured band. */
+function WalkArrow({ layout }: { readonly layout: WalkLayout }) {
+  const { keyAngle, radius, fontPx } = layout;
+  const tip = tipOf(layout);
+  if (tip === undefined || keyAngle === undefined) return null;
+
+  const weight = (HEAD_EM * fontPx) / HEAD_PX;
+  const neck = tip - (0.8 * HEAD_PX * weight) / radius;
+  const d = arcPath(radius, { start: keyAngle, end: Math.max(keyAngle, neck) });
+  const head = [neck, tip].map((angle) => pointAtAngle(ORIGIN, radius, angle));
+
+  return (
+    <g data-walk="">
+      <path d={d} stroke="var(--panel)" strokeWidth={0.27 * fontPx + CASING_PX} />
+      <Arrow d="" points={head} colour="var(--panel)" weight={1.25 * weight} />
+      <path d={d} stroke="var(--accent)" strokeWidth={0.27 * fontPx} />
+      <Arrow d="" points={head} colour="var(--accent)" weight={weight} />
+    </g>
+  );
+}
+
+function tipOf({ model, beads, keyAngle = 0, radius, fontPx }: WalkLayout): number | undefined {
   const last = beads.findLast(({ step }) => step !== undefined);
-  if (last === undefined || keyAngle === undefined) return null;
+  if (last === undefined) return model.showsDirection ? keyAngle + (DIRECTION_EM * fontPx) / radius : undefined;
 
   // The ring leaves a wide bead through its end at the top, and through its long edge at the side.
   const { width, height } = last.label.box;
   const [along, across] = [Math.abs(Math.cos(last.angle)), Math.abs(Math.sin(last.angle))];
   const reach = Math.min(height / 2 / across, height / 2 + ((width - height) / 2) * along);
-  const weight = (HEAD_EM * fontPx) / HEAD_PX;
-  const tip = last.angle - (reach + 1) / radius;
-  const neck = tip - (0.8 * HEAD_PX * weight) / radius;
-
-  return (
-    <g data-walk="">
-      <path
-        d={arcPath(radius, { start: keyAngle, end: Math.max(keyAngle, neck) })}
-        stroke="var(--accent)"
-        strokeWidth={0.27 * fontPx}
-      />
-      <Arrow
-        d=""
-        points={[neck, tip].map((angle) => pointAtAngle(ORIGIN, radius, angle))}
-        colour="var(--accent)"
-        weight={weight}
-      />
-    </g>
-  );
+  return last.angle - (reach + 1) / radius;
 }
 
 const LENS = { points: 60, taperBeads: 2.2 };

@@ -57,11 +57,12 @@ export function useHasForm({ frame, scene }: Pick<LayerProps, 'frame' | 'scene'>
   return hasForm && isShown && scene.controls !== 'none' && !scene.hidesUserText && frame.stage.hasClients;
 }
 
-/** `headings` are those of the panels. */
+/** `headings` are those of the panels, and `walkBoxes` the marks of the key's walk. */
 export function useDocks(
   layer: LayerProps,
   annotations: Pick<Annotations, 'clients' | 'resting'>,
   headings: readonly { readonly box: Box }[],
+  walkBoxes: readonly Box[],
 ): readonly Dock[] {
   const { frame, network, view } = layer;
   const isGuided = useScreen(({ guide }) => guide !== undefined);
@@ -91,7 +92,7 @@ export function useDocks(
       const slot = network.slots.get(docking.node) as Box;
       return { slot, bounds: boundsOf(layer, docking.node), offset: 2 * pair.indexOf(docking) - (pair.length - 1) };
     }),
-    solids: drawn.length === 0 ? [] : solidsOf(layer, headings),
+    solids: drawn.length === 0 ? [] : [...solidsOf(layer, headings), ...walkBoxes],
   });
   const areas = useMemo(
     () => findDockAreas(input.sites, surroundingsOf(frame, network.slots, input.solids, fontPx)),
@@ -173,14 +174,13 @@ function boundsOf({ frame, network }: LayerProps, node: NodeId): Box {
   return { ...inner, height: Math.min(inner.height + overhang, whole.y + whole.height - inner.y) };
 }
 
-function solidsOf({ frame, scene, network }: LayerProps, headings: readonly { readonly box: Box }[]): readonly Box[] {
+function solidsOf({ frame, network }: LayerProps, headings: readonly { readonly box: Box }[]): readonly Box[] {
   // The text of a heading changes with the key, so a dock keeps clear of its whole strip.
   const strips = network.panels.flatMap(({ heading, region }) => {
     if (region === undefined) return headings.length > 0 ? heading : [];
     return network.hasCards ? heading : [heading, { ...region.footer, height: heading.height }];
   });
-  const badges = scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? [];
-  return [...strips, ...badges, ...frame.stage.corners, ...(network.heal ? [network.heal] : [])];
+  return [...strips, ...frame.stage.corners, ...(network.heal ? [network.heal] : [])];
 }
 
 function surroundingsOf(

@@ -52,7 +52,7 @@ function KeyTitle({ scene, view, isNarrow, isBesideToolbar }: KeyTitleProps) {
   const isOnStage = useContext(OnStage);
   const isCompared = useScreen(({ guide }) => guide !== undefined && visibleComparisonRuns(guide).length > 0);
   // The hash ring has the key's name at its own place.
-  if (key === undefined || !key.isNamed || key.marks !== undefined || isCompared) return null;
+  if (key === undefined || !key.isNamed || key.walk !== undefined || isCompared) return null;
 
   // A lesson or a problem chooses its key, and the marks could give an answer away.
   if (isOnStage && !isGuided && controls !== 'none' && !hidesUserText)

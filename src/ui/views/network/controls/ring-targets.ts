@@ -1,4 +1,4 @@
-// Finds the ring element under the pointer. Priority: node, message, key, badge, range, link, heat map slice.
+// Finds the ring element under the pointer. Priority: node, message, key, range, link, heat map slice.
 import type { NodeId } from '../../../../base/ids';
 import type { MessageView } from '../../../../trace/views/views';
 import { distanceToBox } from '../../picture/geometry/label-placement';
@@ -16,8 +16,6 @@ export type Target =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly flight: MessageView }
   | { readonly kind: 'key'; readonly key: string }
-  /** A node's name in the selected key's preference list. */
-  | { readonly kind: 'badge'; readonly node: NodeId; readonly rank: number }
   | { readonly kind: 'range'; readonly node: NodeId; readonly range: number }
   | { readonly kind: 'link'; readonly link: ShownLink; readonly intent: LinkIntent }
   | { readonly kind: 'slice'; readonly slice: HeatSlice };
@@ -25,7 +23,7 @@ export type Target =
 export interface Scene
   extends Pick<RingFrame, 'layout' | 'mode'>,
     Pick<Network, 'boxes' | 'paths' | 'links'>,
-    Pick<RingScene, 'dots' | 'heat' | 'selectedKey'> {
+    Pick<RingScene, 'dots' | 'heat'> {
   readonly tokens: readonly Token[];
 }
 
@@ -43,7 +41,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), HIT_RADIUS);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
 
-  const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene.links, point, oneWay);
+  const target = bandRangeAt(scene, point) ?? linkAt(scene.links, point, oneWay);
   if (target !== undefined) return target;
 
   const slice = scene.heat?.[sliceAt(scene.layout, point) ?? -1];
@@ -54,14 +52,6 @@ export function linkAt(links: readonly ShownLink[], point: Point, oneWay: boolea
   const hit = nearestLink(point, links, HIT_RADIUS);
   const link = links.find((each) => each === hit?.line);
   return hit && link && { kind: 'link', link, intent: linkClickAction(hit, link.cut, oneWay) };
-}
-
-function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
-  if (selectedKey?.marks === undefined) return undefined;
-  const { marks } = selectedKey;
-  const stop = nearestItem(marks.badges, ({ box }) => distanceToBox(box, point), 4)?.stop;
-  if (stop !== undefined) return { kind: 'badge', node: stop.node, rank: stop.rank };
-  return distance(marks.dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }
 
 function bandRangeAt({ layout: { centre, inner, outer }, tokens, mode }: Scene, point: Point): Target | undefined {
@@ -84,8 +74,6 @@ export function isSameTarget(a: Target | undefined, b: Target | undefined): bool
       return b.kind === 'message' && a.flight.id === b.flight.id;
     case 'key':
       return b.kind === 'key' && a.key === b.key;
-    case 'badge':
-      return b.kind === 'badge' && a.node === b.node;
     case 'range':
       return b.kind === 'range' && a.range === b.range;
     case 'link':

@@ -49,8 +49,6 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidde
       return shownStatusOf(target.node, view, hidden).description;
     case 'key':
       return shortKey(target.key, view.versions.keys(), 40).text;
-    case 'badge':
-      return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
     case 'range':
       return `Range owned by ${target.node}. Click for details`;
     case 'message':

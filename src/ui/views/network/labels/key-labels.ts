@@ -21,7 +21,7 @@ const QUIET = { fill: 'var(--ink-2)', weight: 400 };
 export function keyLabels(context: KeyLabelContext): Label[] {
   const { frame, scene, setting } = context;
   const key = scene.selectedKey;
-  if (key?.marks === undefined || !key.isNamed) return [];
+  if (key?.walk === undefined || !key.isNamed) return [];
 
   const names = keyNames(key.name, context.keys);
   const { tokenRange, slotOf } = frame.ring;
@@ -30,7 +30,7 @@ export function keyLabels(context: KeyLabelContext): Label[] {
     ...names.map((text) => [{ text }, { text: key.token, ...QUIET }]).filter(() => hasHash),
     ...names.map((text) => [{ text }]),
   ];
-  const onBand = alongBand(frame.layout, key.marks.angle);
-  const zones = [...onBand, around(pointAtAngle(frame.layout.centre, frame.layout.outer + 30, key.marks.angle))];
+  const onBand = alongBand(frame.layout, key.walk.start);
+  const zones = [...onBand, around(pointAtAngle(frame.layout.centre, frame.layout.outer + 30, key.walk.start))];
   return [{ part: 'key', fontPx: ringFontPx(frame), forms, zones }];
 }

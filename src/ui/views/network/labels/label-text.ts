@@ -2,7 +2,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { tokenLabel } from '../../picture/geometry/token-text';
 import { tokensToLabel } from '../layout/ring-mode';
 import { availabilityLabel } from '../scene/side-summary';
-import { type LabelContext, quorumLabel, rangesToLabel, shownTokens } from './ring-labels';
+import { isSkipped, type LabelContext, quorumLabel, rangesToLabel, shownTokens } from './ring-labels';
 
 const listed = (name: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [`${name}: ${items.join(', ')}.`];
@@ -15,7 +15,7 @@ export function describeLabels(context: LabelContext): readonly string[] {
   const { ring } = frame;
   const tokens = shownTokens(context).map(({ node, token }) => {
     const name = ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
-    return scene.selectedKey?.skipped?.includes(token) ? `${name} (skipped)` : name;
+    return isSkipped(scene, token) ? `${name} (skipped)` : name;
   });
   const extent = ring.tokenRange === undefined || !scene.shows.wrap ? '' : ` from ${ring.tokenRange.join(' to ')}`;
   const keys = dotLabels.flatMap(({ forms }) => forms[0]?.[0]?.text ?? []);
@@ -47,7 +47,7 @@ function describePanels({ frame: { sides, groups }, scene, summaries }: LabelCon
 
 /** The key's dot and the walk from it. The dot shows where the key is even if a lesson hides its hash. */
 function describeKey({ frame, scene: { selectedKey: key, shows } }: LabelContext): string[] {
-  if (key?.marks === undefined) return [];
+  if (key?.walk === undefined) return [];
 
   const { ring, copies } = frame;
   const token = ring.tokenOf(key.name);
@@ -63,7 +63,8 @@ function describeKey({ frame, scene: { selectedKey: key, shows } }: LabelContext
     place.push(`${name} is between the tokens of ${previous.node} and ${next.node}.`);
   else if (next !== undefined) place.push(`${name} is just before ${next.node}’s token.`);
 
-  const nodes = key.marks.stops.toSorted((a, b) => a.rank - b.rank).map(({ node }) => node);
+  const stops = key.walk.steps.flatMap(({ node, rank }) => (rank === undefined ? [] : { node, rank }));
+  const nodes = stops.sort((a, b) => a.rank - b.rank).map(({ node }) => node);
   return [
     ...place,
     ...listed('Replicas, in order', nodes.slice(0, copies)),

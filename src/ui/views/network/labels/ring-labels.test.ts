@@ -9,6 +9,7 @@ import { linkSegment } from '../../picture/geometry/message-paths';
 import { rangeArcs } from '../../picture/geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../../picture/geometry/token-positions';
 import { layoutProblems } from '../../picture/testing/layout-problems';
+import { boxesOfWalk, layOutBandWalk } from '../band/band-walk';
 import { layoutNetwork } from '../layout/network-layout';
 import { layOutMode } from '../layout/ring-mode';
 import { keyPlacement } from '../scene/selected-key';
@@ -63,6 +64,8 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
   const summaries = sides.map(() => ({ key, read: 'maybe', write: 'no' }) as const);
   const headings = panelHeadings(frame, { panels }, summaries, []);
 
+  const walk = layOutBandWalk(frame, selectedKey);
+
   const context: LabelContext = {
     ...{
       frame,
@@ -70,6 +73,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
       summaries,
       headings,
       docks: [],
+      walkBoxes: boxesOfWalk(walk),
       transfers: [],
       movable: undefined,
       keys: () => [key],
@@ -89,9 +93,9 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
     },
   };
   const placed = layOutLabels(context);
-  const badges = selectedKey.marks?.badges ?? [];
+  const stops = walk?.beads.filter(({ step }) => step?.rank !== undefined) ?? [];
   const texts = placed.labels.map(({ lines }) => lines.map(({ text }) => text).join(' '));
-  return { ...placed, context, frame, badges, texts, cards: [...slots.values()] };
+  return { ...placed, context, frame, walk, stops, texts, cards: [...slots.values()] };
 }
 
 function randomState(random: RandomStream): State {
@@ -111,8 +115,8 @@ function expectClearLabels(seed: number, count: number): void {
   const random = randomStream(seed, 'ring labels');
   for (let i = 0; i < count; i++) {
     const state = randomState(random);
-    const { frame, labels, headings, badges, cards } = pictureOf(state);
-    const boxes = [...labels, ...badges, ...headings].map(({ box }) => box);
+    const { frame, labels, headings, walk, stops, cards } = pictureOf(state);
+    const boxes = [...labels, ...(walk?.labels ?? []), ...headings].map(({ box }) => box);
     const about = JSON.stringify(state);
 
     expect(layoutProblems(state.size, [...boxes, ...cards]), about).toEqual([]);
@@ -123,7 +127,10 @@ function expectClearLabels(seed: number, count: number): void {
       boxes.filter((box) => offBand([insetBox(box, 1, 1)]) === undefined),
       about,
     ).toEqual([]);
-    expect(badges, about).toHaveLength(3);
+    expect(
+      stops.reduce((count, { more = 1 }) => count + more, 0),
+      about,
+    ).toBe(3);
     expect(
       labels.map(({ part }) => part),
       about,
@@ -134,14 +141,10 @@ function expectClearLabels(seed: number, count: number): void {
 it('no label is clipped or covers another, a card or the hash ring', { tags: 'long' }, () => expectClearLabels(1, 150));
 it('labels stay clear in thousands of states', { tags: 'nightly', timeout: 300_000 }, () => expectClearLabels(2, 2000));
 
-it('the large ring names the key, and a badge has its node’s colour', () => {
-  const { badges, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large' });
+it('the large ring names the key and its replicas', () => {
+  const { stops, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large' });
   expect(texts).toContain('cart:alice');
-  expect(badges.map(({ stop, frame }) => [stop.node, frame?.stroke])).toEqual([
-    ['n1', 'var(--node-0)'],
-    ['n3', 'var(--node-2)'],
-    ['n4', 'var(--node-3)'],
-  ]);
+  expect(stops.map(({ label }) => label.lines[0]?.text)).toEqual(['n1', 'n3', 'n4']);
 });
 
 it('the large ring gives the key’s remainder under modulo placement', () => {

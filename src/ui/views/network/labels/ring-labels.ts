@@ -1,5 +1,5 @@
 // Places all of the Overview's labels, as a pure function of what it shows.
-import { mean, range } from 'd3';
+import { mean } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
@@ -7,7 +7,6 @@ import { type Label, type PlacedLabel, placeLabels } from '../../picture/geometr
 import {
   alongBand,
   around,
-  type Band,
   type Box,
   besideBand,
   boxAround,
@@ -15,13 +14,12 @@ import {
   labelPlacer,
 } from '../../picture/geometry/label-placement';
 import type { Segment } from '../../picture/geometry/message-paths';
-import { angleOf, distance, interpolatePoint, type Point, pointAtAngle } from '../../picture/geometry/ring-geometry';
+import { angleOf, distance, interpolatePoint, pointAtAngle } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { namesTokenOwners } from '../../picture/geometry/token-positions';
 import { tokenLabel } from '../../picture/geometry/token-text';
 import type { Network } from '../cards/use-network';
 import type { Dock } from '../clients/use-docks';
-import type { KeyMarks } from '../layout/key-marks';
 import { hasNodeColours, hasRing, hasShrinkButton, tokensToLabel } from '../layout/ring-mode';
 import { shrinkButtonBox } from '../layout/stage-layout';
 import type { TransferArrow } from '../messages/transfer-lines';
@@ -36,12 +34,6 @@ import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
 import type { PanelHeading } from './panel-headings';
 
-const ARROW_STEP_PX = 12;
-
-/** Returns points along the walk's arrow, for labels to keep clear of. */
-const pointsOnArrow = ({ centre }: Band, { radius, start, end }: NonNullable<KeyMarks['arrow']>): Point[] =>
-  [...range(start, end, ARROW_STEP_PX / radius), end].map((angle) => pointAtAngle(centre, radius, angle));
-
 export interface LabelContext extends KeyLabelContext {
   readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
   readonly network: Pick<Network, 'points' | 'links' | 'panels' | 'heal'> & {
@@ -50,6 +42,8 @@ export interface LabelContext extends KeyLabelContext {
   readonly summaries: readonly SideSummary[];
   readonly headings: readonly PanelHeading[];
   readonly docks: readonly Pick<Dock, 'box'>[];
+  /** The marks of the key's walk. */
+  readonly walkBoxes: readonly Box[];
   readonly transfers: readonly TransferArrow[];
   readonly dotLabels?: readonly Label[];
   /** The node whose token has a handle. */
@@ -78,9 +72,8 @@ export function layOutLabels(context: LabelContext): RingLabels {
   return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
 }
 
-function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
+function occupiedBoxes({ frame, network, walkBoxes, transfers, movable }: LabelContext): readonly Box[] {
   const { stage, layout } = frame;
-  const arrow = frame.mode === 'placement' ? scene.selectedKey?.marks?.arrow : undefined;
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
 
@@ -90,8 +83,7 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
     ...(hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : []),
     ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
-    ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
-    ...(arrow ? pointsOnArrow(layout, arrow).map((at) => boxAround(at, ARROW_STEP_PX / 2, ARROW_STEP_PX / 2)) : []),
+    ...walkBoxes,
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),
     ...handles.map(({ token }) =>
@@ -145,8 +137,10 @@ function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
 export const shownTokens = ({ frame, scene }: Pick<LabelContext, 'frame' | 'scene'>) =>
   tokensToLabel(frame).filter(({ node }) => scene.shows.token(node));
 
+export const isSkipped = ({ selectedKey }: LabelContext['scene'], token: bigint): boolean =>
+  selectedKey?.walk?.steps.some((step) => step.token === token && step.kind === 'skipped') === true;
+
 function tokenLabels({ frame, scene }: LabelContext): Label[] {
-  const skipped = scene.selectedKey?.skipped ?? [];
   const { indexOf, layout, ring, scale } = frame;
   const fontPx = ringFontPx(frame);
   const isAtTokens = frame.mode === 'tokens';
@@ -156,7 +150,7 @@ function tokenLabels({ frame, scene }: LabelContext): Label[] {
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
     const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
     const fill = nodeTextColour(indexOf(node));
-    const note = skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
+    const note = isSkipped(scene, token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
     const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) => [
       ...lines.map((text) => ({ text, fill })),
       ...note,

@@ -45,11 +45,10 @@ export function shownPartsOf(hidden: readonly DiagramPart[]): ShownParts {
 
 export function withoutHiddenMarks(key: ShownKey, hidden: readonly DiagramPart[]): ShownKey {
   const shown = hidden.includes('hash') ? { ...key, token: '' } : key;
-  const withoutWalk = { ...shown, skipped: [] };
 
-  if (hidden.includes('key')) return { ...withoutWalk, isNamed: false, marks: undefined };
+  if (hidden.includes('key')) return { ...shown, isNamed: false, walk: undefined };
   if (!hidden.includes('preference-list')) return shown;
-  return { ...withoutWalk, marks: key.marks && { ...key.marks, arrow: undefined, stops: [], badges: [] } };
+  return { ...shown, walk: key.walk && { ...key.walk, steps: [] }, showsDirection: false };
 }
 
 export function shownStatusOf(

@@ -106,7 +106,6 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
       isPerDatacenter: lab.config.replicasPerDc !== undefined,
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas,
-      showsOwners: shows.owners,
     });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;

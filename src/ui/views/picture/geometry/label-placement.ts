@@ -114,7 +114,7 @@ export function placeOverlay(layout: Size, subject: Box, nodes: Iterable<Box>, s
 }
 
 /** The radius at a distance from the band, in px. A negative distance is inside it. */
-export const radiusBeside = ({ inner, outer }: Band, gap: number): number => (gap > 0 ? outer : inner) + gap;
+const radiusBeside = ({ inner, outer }: Band, gap: number): number => (gap > 0 ? outer : inner) + gap;
 
 const NEAR_TURNS = [0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21];
 

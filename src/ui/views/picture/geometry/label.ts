@@ -26,7 +26,6 @@ interface LabelLook {
   readonly frame?: Frame;
   /** A line joins the label to this point. */
   readonly subject?: Point;
-  readonly title?: string;
   /** The part that a lesson can highlight or hide. */
   readonly part?: string;
   readonly data?: Readonly<Record<`data-${string}`, string | number>>;
@@ -72,7 +71,6 @@ export const placeLabels = (labels: readonly Label[], place: LabelPlacer): Place
 export const NODE_LOOKS = {
   plain: { ink: 'var(--ink)', frame: { fill: 'var(--panel)', stroke: 'var(--ink-2)' } },
   acting: { ink: 'var(--accent-ink)', frame: { fill: 'var(--accent)', stroke: 'var(--accent)' } },
-  fallback: { ink: 'var(--ink)', frame: { fill: 'var(--panel)', stroke: 'var(--accent)', isDashed: true } },
   bystander: { ink: 'var(--ink-2)', frame: { fill: 'var(--panel)', stroke: 'var(--line-strong)' } },
   down: { ink: 'var(--bad)', frame: { fill: 'var(--bad-soft)', stroke: 'var(--bad)', isDashed: true } },
 } as const;
@@ -81,8 +79,3 @@ export interface NodeLook {
   readonly ink: string;
   readonly frame: Frame;
 }
-
-export const colouredLook = (stroke: string, isDashed = false): NodeLook => ({
-  ink: 'var(--ink)',
-  frame: { fill: 'var(--panel)', stroke, isDashed },
-});

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { angleOf, TURN } from './ring-geometry';
-import { nodeAnglesAtTokens, spreadAngles, spreadAnglesAfter, spreadAroundRing } from './token-positions';
+import { nodeAnglesAtTokens, spreadAngles, spreadAroundRing } from './token-positions';
 
 /** Places one node at each given fraction of the way around the ring. */
 function placed(fractions: readonly number[]) {
@@ -23,16 +23,12 @@ it('nodes with close tokens are spread apart, even across the top of the ring, a
   expect(Math.min(...gaps)).toBeCloseTo(0.5);
 });
 
-describe('spreading replica rank badges around the ring', () => {
-  it('preserves their order, enforces a minimum gap and moves only crowded badges', () => {
+describe('spreading beads around the ring', () => {
+  it('preserves their order, enforces a minimum gap and moves only crowded beads', () => {
     expect(spreadAngles([0, 1, 2], 0.5)).toEqual([0, 1, 2]);
     const spread = spreadAngles([1, 1.01, 1.02, 3], 0.2);
     expect(spread[3]).toBe(3);
     for (let i = 1; i < spread.length; i++) expect((spread[i] ?? 0) - (spread[i - 1] ?? 0)).toBeGreaterThan(0.199);
     expect(spread[1]).toBeCloseTo(1.01);
-  });
-
-  it('keeps every badge at least the minimum gap from the key’s marker', () => {
-    expect(spreadAnglesAfter(1, [1, 1, 1], 0.1).map((angle) => Number(angle.toFixed(3)))).toEqual([1.1, 1.2, 1.3]);
   });
 });

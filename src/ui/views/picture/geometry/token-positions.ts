@@ -53,15 +53,6 @@ export function spreadAngles(angles: readonly number[], gap: number): readonly n
   );
 }
 
-/** Like `spreadAngles`, but also keeps every angle at least `gap` after `start`. */
-export function spreadAnglesAfter(start: number, angles: readonly number[], gap: number): readonly number[] {
-  let before = start;
-  return spreadAngles(angles, gap).map((angle) => {
-    before = Math.max(angle, before + gap);
-    return before;
-  });
-}
-
 /** Moves ascending angles apart until neighbours are at least `gap` apart, also across twelve o'clock. */
 export function spreadAroundRing(angles: readonly number[], gap: number): readonly number[] {
   const turns = [-TURN, 0, TURN].flatMap((turn) => angles.map((angle) => angle + turn));

@@ -5,7 +5,7 @@ import { NODE_LOOKS, type NodeLook, type PlacedLabel } from '../../picture/geome
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
 import { type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
-import { type Bead, type BeadSpacing, type Beads, magnifyBeads, spreadAllBeads } from './beads';
+import { type Bead, type BeadSpacing, type Beads, magnifyBeads, markTokens, spreadAllBeads } from './beads';
 import type { Place, TokenRing, Walk } from './walk';
 
 export interface KnownKey extends Place {
@@ -28,6 +28,8 @@ export interface WalkModel {
   readonly cutOff?: readonly NodeId[];
   /** Whether the tokens that are not on the walk are left out. */
   readonly hasOnlyWalk?: boolean;
+  /** Whether a walk without steps has a short arrow, which shows only its direction. */
+  readonly showsDirection?: boolean;
   /** The name of the place at the top, where the hashes wrap around. */
   readonly zero?: string | undefined;
   /** Set if the positions are a problem's givens. Every token, number and key is then drawn, however crowded. */
@@ -44,6 +46,8 @@ export interface WalkRoom {
   readonly fontPx: number;
   /** Set if the ring is a part of a larger picture. By default, it fills the bounds. */
   readonly circle?: { readonly centre: Point; readonly radius: number };
+  /** Whether that picture needs the room outside the ring for labels of its own. */
+  readonly isOutsideTaken?: boolean;
 }
 
 export interface RingOfBeads extends Omit<Beads, 'beads'> {
@@ -92,12 +96,24 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
     hasGivens || (tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE);
   const count = namesAll ? tokens.length : LENS_BEADS;
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
-  const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);
+  return withBoxes(model, room, size, (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing));
+}
 
+/** Lays out only the walk, for a picture that draws the ring itself. `marked` beads have no names, and never move. */
+export function layOutWalk(model: WalkModel, room: WalkRoom, form: 'marked' | 'magnified'): RingOfBeads {
+  const { ring, walk } = model;
+  const size = sizeRing(model, room, room.fontPx);
+  const placed =
+    form === 'marked' ? markTokens(ring.tokens, walk) : magnifyBeads(ring.tokens, walk, size.spacing, false);
+  return withBoxes(model, room, size, placed);
+}
+
+function withBoxes(model: WalkModel, room: WalkRoom, size: RingSize, placed: Beads): RingOfBeads {
   const beads = placed.beads
     .filter(({ step }) => step !== undefined || !model.hasOnlyWalk)
     .map((bead) => ({ ...bead, label: beadLabel(model, size, bead) }));
-  const halfWidth = size.beadHeight / 2 + (placed.lens ? LENS_PADDING_PX : 0);
+  const scale = Math.max(...beads.map((bead) => bead.scale), Number(beads.length === 0));
+  const halfWidth = (scale * size.beadHeight) / 2 + (placed.lens ? LENS_PADDING_PX : 0);
   return { ...size, ...placed, model, room, beads, halfWidth, zero: coversZero(placed) ? undefined : model.zero };
 }
 

@@ -73,6 +73,20 @@ export function spreadAllBeads(tokens: readonly Token[], walk: Walk | undefined,
   return { beads: walked, keyAngle: drawnAngle(walk), drawnAngle, placeAt };
 }
 
+const MARKER_SCALE = { stop: 0.68, skipped: 0.5 };
+
+/** Marks the walk's tokens where they are, for a ring that is drawn to scale and names its tokens already. */
+export function markTokens(tokens: readonly Token[], walk: Walk | undefined): Beads {
+  const beads = (walk?.steps ?? []).map((step) => ({
+    node: step.node,
+    token: step.token,
+    angle: step.angle,
+    scale: MARKER_SCALE[step.kind === 'skipped' ? 'skipped' : 'stop'],
+    step,
+  }));
+  return withPlaces({ beads, keyAngle: walk?.start }, tokens);
+}
+
 /** The scales of the beads on each side of the walk, from the walk outwards. The first that has room is used. */
 const FLANKS = [[1, 0.62, 0.42, 0.28], [0.62, 0.42, 0.28], [0.4], []];
 /** The share of the ring that the lens may take, with beads beside the walk and without. */
@@ -100,8 +114,16 @@ function* formsOf(steps: readonly WalkStep[]): Generator<readonly Stop[]> {
 type Lens = Pick<Beads, 'beads' | 'keyAngle' | 'lens'>;
 
 /** Leaves the key at its own angle, and stretches its walk from there. Without room or a walk, there are no beads. */
-export function magnifyBeads(tokens: readonly Token[], walk: Walk | undefined, spacing: BeadSpacing): Beads {
-  const lens = fittingLens(tokens, walk, spacing);
+export function magnifyBeads(
+  tokens: readonly Token[],
+  walk: Walk | undefined,
+  spacing: BeadSpacing,
+  hasFlanks = true,
+): Beads {
+  return withPlaces(fittingLens(tokens, walk, spacing, hasFlanks ? FLANKS : [[]]), tokens);
+}
+
+function withPlaces(lens: Lens, tokens: readonly Token[]): Beads {
   const bend = bendingBy(lens);
   return {
     ...lens,
@@ -110,12 +132,17 @@ export function magnifyBeads(tokens: readonly Token[], walk: Walk | undefined, s
   };
 }
 
-function fittingLens(tokens: readonly Token[], walk: Walk | undefined, spacing: BeadSpacing): Lens {
+function fittingLens(
+  tokens: readonly Token[],
+  walk: Walk | undefined,
+  spacing: BeadSpacing,
+  flanks: typeof FLANKS,
+): Lens {
   const { bead, gap } = spacing;
   if (walk === undefined || walk.steps.length === 0) return { beads: [], keyAngle: walk?.start };
 
   for (const stops of formsOf(walk.steps))
-    for (const flank of FLANKS) {
+    for (const flank of flanks) {
       const flankLength = flank.reduce((sum, scale) => sum + scale * bead + FLANK_GAP * gap, 0);
       const length = stops.length * (bead + gap) + 2 * gap + 2 * flankLength;
       const spare = MAX_LENS[flank.length > 0 ? 'flanked' : 'bare'] * TURN - length;

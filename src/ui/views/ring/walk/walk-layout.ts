@@ -104,21 +104,22 @@ function numberLabel(band: Band, { model, fontPx, radius }: RingOfBeads, { token
   return [{ fontPx: Math.max(LABEL_FONT_PX, fontPx), forms, zones, subject, data: { 'data-number': node } }];
 }
 
-/** Stands outside the ring, unless the tokens' numbers do. */
+/** Stands outside the ring, unless the tokens' numbers or names do. */
 function ordinalLabel(band: Band, ring: RingOfBeads, { angle, step, more }: Bead): Label[] {
   if (step?.kind !== 'replica' || step.rank === undefined || more !== undefined) return [];
 
   const forms = [[{ text: ordinal(step.rank), fill: 'var(--accent)', weight: 700, isProse: true }]];
-  const sides = ring.model.numberOf ? [inside(NEAR), NEAR] : [NEAR, inside(NEAR)];
+  const sides = ring.model.numberOf || ring.room.isOutsideTaken ? [inside(NEAR), NEAR] : [NEAR, inside(NEAR)];
   const zones = sides.map((gaps) => besideBand(band, angle, gaps, [0, -0.03, 0.03]));
   return [{ part: 'preference-list', fontPx: smallPx(ring), forms, zones }];
 }
 
 /** Says what a bead on the walk is, unless it is a running replica. Returns the alternatives, longest first. */
-function notesOf({ ring, down, cutOff = [], states }: WalkModel, { node, step, more }: Bead): readonly string[] {
+function notesOf({ ring, down, cutOff = [], states }: WalkModel, { node, step, more, scale }: Bead): readonly string[] {
   const state = states?.get(node);
   if (state !== undefined) return [state];
-  if (step === undefined) return [];
+  // The label that names an unnamed bead's token also says that it is skipped.
+  if (step === undefined || (step.kind === 'skipped' && scale < 1)) return [];
   if (more !== undefined) return ['more'];
   if (step.reason === 'again') return node.length > 5 ? ['again'] : [`${node} again`, 'again'];
   if (step.reason === 'rack') return ['same rack'];
