@@ -111,7 +111,7 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
       (await row(node).allInnerTexts()).map((text) => Number.parseInt(text, 10));
     const givens =
       figure.kind === 'tables' ? figure.tables.map(({ rows }) => rows.map(([, heartbeat]) => heartbeat)) : [];
-    await expect(stage.getByRole('rowheader')).toHaveText(['A', 'B']);
+    await expect(stage.getByRole('rowheader')).toHaveText(['A heard', 'B heard']);
     await expect.poll(() => Promise.all(['A', 'B'].map(heartbeats))).toEqual(givens);
 
     await next();

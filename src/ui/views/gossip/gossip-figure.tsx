@@ -17,7 +17,8 @@ import { useMoment } from '../common/use-subject';
 import { useEpidemic } from '../grid/use-epidemic';
 import { BeliefSquares, orderedBySide, SQUARE_COLOURS, type Tone } from './belief-squares';
 import { gossipModel } from './gossip-model';
-import { CounterTable, describeTables, fitsCounters, SquareTable, tablesOf, toneShape } from './heartbeat-tables';
+import { CounterTable, describeTables, figureTables, fitsCounters, SquareTable } from './heartbeat-tables';
+import { toneShape } from './membership-entry';
 import { shownGossipOf } from './shown-gossip';
 
 const TITLE = 'Who hears whom';
@@ -40,9 +41,9 @@ function TablesFigure({ hidden }: FigureProps) {
   if (model === undefined) return null;
 
   const { state, whole, focus } = model;
-  const tables = tablesOf(state, moment.caption?.topic === 'failure-detection' ? focus : undefined);
+  const tables = figureTables(state, moment.caption?.topic === 'failure-detection' ? focus : undefined);
   const tones = new Set(tables.flatMap(({ entries }) => entries.map(({ tone }) => tone)));
-  const isOverdue = tables.some(({ entries }) => entries.some(({ silence }) => silence !== undefined));
+  const isOverdue = tables.some(({ entries }) => entries.some(({ percent }) => percent !== undefined));
   const finding = gossipFinding(whole);
   const summary = state.hasSummary ? `${gossipFindingText(finding)}.` : '';
   const isUnnoticed = finding.kind === 'unnoticed' || finding.kind === 'partition-unnoticed';

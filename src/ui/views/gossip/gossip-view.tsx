@@ -5,7 +5,14 @@ import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, 
 import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
-import { type Focus, type GossipState, gossipingNodes, unreachedBy } from '../../../trace/headlines/gossip-focus';
+import {
+  type Focus,
+  type GossipState,
+  gossipingNodes,
+  MAX_FULLY_MONITORED,
+  peerEntriesFor,
+  unreachedBy,
+} from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import type { SuspicionsView } from '../../../trace/views/views';
@@ -27,12 +34,13 @@ import { goToNode, MomentRow } from '../common/moment-row';
 import { useMoment, useNarratedChoice } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
-import { MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
-import { GossipMatrix } from './gossip-matrix';
+import { clamp, MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
 import { gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
-import type { Round } from './gossip-rounds';
+import { type Round, recentRounds, roundToShow } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';
+import { CounterTable, detailedTables } from './heartbeat-tables';
+import { entryOf, MembershipEntry } from './membership-entry';
 import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
 import type { ShownGossip } from './shown-gossip';
@@ -178,7 +186,7 @@ interface PanelsProps extends Pick<GossipPictureProps, 'omitted' | 'hasCards'> {
 }
 
 function GossipPanels(props: PanelsProps) {
-  const { state, focus, round, index, omitted, hasCards, room, onChoose } = props;
+  const { state, focus, round, omitted, hasCards, room, onChoose } = props;
   const { scale } = useTheme();
   const [isListOpen, setListOpen] = useState(false);
 
@@ -217,8 +225,8 @@ function GossipPanels(props: PanelsProps) {
           />
         )}
         {hasTables && !hasCards && (
-          <div data-part="matrix" className="flex min-w-0 flex-1 flex-col gap-1">
-            <GossipMatrix {...{ state, index }} subject={focus.subject} width={width / scale} />
+          <div data-part="matrix" className="flex min-w-0 flex-1 flex-col justify-center gap-1">
+            <TablesPanel {...props} room={{ ...room, width }} />
           </div>
         )}
         {hasColumn && (
@@ -237,6 +245,64 @@ function GossipPanels(props: PanelsProps) {
           {isListOpen && <SuspicionList suspicions={state.view.suspicions} />}
         </details>
       )}
+    </>
+  );
+}
+
+/** In px at the default font size. `texts` is the room for the caption, and for the list of suspicions below. */
+const TABLE = { leastColumn: 38, leastRow: 28, texts: 66, leastFont: 13, mostFont: 20 };
+/** The font leaves a column this wide, and a row this high, if it can. That is room for a note. */
+const TABLE_CELL_EM = { width: 4.4, height: 3.1 };
+
+/** The membership tables where the cards cannot hold them: one in each row, or else only their entries for one node. */
+function TablesPanel({ state, focus, index, room }: PanelsProps) {
+  const { trace } = useLab();
+  const { scale } = useTheme();
+  const count = state.nodes.length;
+  const column = room.width / scale / (count + 1);
+  if (count > MAX_NODES_WITH_LINKS || column < TABLE.leastColumn) return <EntriesOfOneNode {...{ state, focus }} />;
+
+  const round = state.hasExchange ? roundToShow(recentRounds(trace, index), []) : undefined;
+  const fontPx = scale * clamp(column / TABLE_CELL_EM.width, TABLE.leastFont, TABLE.mostFont);
+  const row = count > MAX_TABLE_COLUMNS ? TABLE.leastRow * scale : TABLE_CELL_EM.height * fontPx;
+  const height = Math.max(room.height - TABLE.texts * scale, (state.rows.length + 1) * row);
+  return (
+    <div className="self-center">
+      <CounterTable
+        tables={detailedTables(state, focus.subject, round)}
+        room={{ width: room.width, height, fontPx }}
+        caption="What each node (row) has heard of each peer (column)"
+      />
+    </div>
+  );
+}
+
+function EntriesOfOneNode({ state, focus: { subject } }: Pick<PanelsProps, 'state' | 'focus'>) {
+  const beliefs = peerEntriesFor(state, subject);
+  // Of a large cluster's peers, those that have received a heartbeat come first.
+  const shown =
+    beliefs.length > MAX_FULLY_MONITORED
+      ? beliefs.toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)).slice(0, MAX_FULLY_MONITORED)
+      : beliefs;
+
+  return (
+    <>
+      <h3 className="font-semibold @2xl:text-sm">
+        The heartbeat of {subject} that each running peer has heard
+        {shown.length < beliefs.length && ` (${shown.length} of ${beliefs.length} peers)`}
+      </h3>
+      <div className="mb-auto grid grid-cols-[repeat(auto-fill,minmax(3.5em,1fr))] gap-1 @2xl:text-base">
+        {shown.map(({ observer, status }) => (
+          <MembershipEntry
+            key={observer}
+            {...entryOf(state, observer, subject, true)}
+            name={status === 'up' ? observer : `${CELL_SHAPES[status]} ${observer}`}
+            isInQuestion
+            isChanged={false}
+            className="h-[3em] flex-col justify-center"
+          />
+        ))}
+      </div>
     </>
   );
 }

@@ -1,27 +1,24 @@
-// The membership tables of the gossip figure, one in each row: with their counters if they fit, or else as squares.
+// The membership tables, one in each row: with their counters if they fit, or else as squares. The Gossip view's entries
+// have more details than the figure's, and can be chosen.
 
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
-import type { DiagramPart } from '../../../course/parts';
 import { isDown } from '../../../trace/facts/faults';
 import type { Focus } from '../../../trace/headlines/gossip-focus';
+import { ageText } from '../../../trace/headlines/gossip-headline';
 import type { FigureRoom } from '../common/figure-frame';
 import { estimateWidth } from '../picture/geometry/text-fit';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';
-import { silencePercent } from './membership-entry';
-import { CELL_SHAPES } from './membership-text';
+import { changedAt, type Round } from './gossip-rounds';
+import { entryOf, MembershipEntry, silencePercent } from './membership-entry';
 import type { ShownGossip } from './shown-gossip';
 
-interface Entry {
-  readonly subject: NodeId;
+interface Entry extends ReturnType<typeof entryOf> {
   readonly tone: Tone;
-  /** Zero if the trace has none. */
-  readonly heartbeat: number;
-  /** How much of the suspicion timeout has passed, in percent. Set only once the heartbeat is overdue. */
-  readonly silence: number | undefined;
-  /** Whether the caption is about this entry. */
+  readonly isChanged: boolean;
   readonly isInQuestion: boolean;
-  readonly parts: readonly DiagramPart[];
+  /** Stands below the counter, if there is room. */
+  readonly note?: string | undefined;
 }
 
 interface Table {
@@ -34,40 +31,55 @@ interface Table {
 const OVERDUE_PERCENT = 50;
 const MAX_COUNTER_COLUMNS = 10;
 
-export function tablesOf(state: ShownGossip, focus: Focus | undefined): Table[] {
-  const { view } = state;
+const NOTES = { own: 'own', unknown: 'no news', suspected: 'suspected', down: 'down' };
+
+function tablesOf(state: ShownGossip, entryIn: (observer: NodeId, subject: NodeId, tone: Tone) => Entry): Table[] {
   const nodes = orderedBySide(state);
+  const shownTone = (observer: NodeId, subject: NodeId): Tone => {
+    if (state.isBlank(observer, subject)) return 'blank';
 
-  const entryOf = (observer: NodeId, subject: NodeId): Entry => {
-    const belief = view.membership.get(observer)?.get(subject);
-    let tone = toneOf(state, observer, subject);
-    if ((tone === 'risen' && !state.hasExchange) || (tone === 'stopped' && !state.hasStatus)) tone = 'up';
-
-    const parts: DiagramPart[] = [isDoubt(tone) ? tone : 'heartbeat', `row:${observer}`];
-    if (observer !== subject) parts.push(`of:${subject}`, `by:${observer}`);
-    if (state.isBlank(observer, subject))
-      return { subject, tone: 'blank', heartbeat: 0, silence: undefined, isInQuestion: false, parts: [] };
-
-    const percent = belief && tone === 'up' && state.hasSilence ? silencePercent(state, belief) : 0;
-    const silence = percent >= OVERDUE_PERCENT ? percent : undefined;
-    const isInQuestion = observer === focus?.observer && subject === focus.subject && isDoubt(tone);
-    return { subject, tone, heartbeat: belief?.heartbeat ?? 0, silence, isInQuestion, parts };
+    const tone = toneOf(state, observer, subject);
+    return (tone === 'risen' && !state.hasExchange) || (tone === 'stopped' && !state.hasStatus) ? 'up' : tone;
   };
 
   return nodes.map((observer) => {
-    const entries = nodes.map((subject) => entryOf(observer, subject));
-    const fault = isDown(view, observer) ? 'down' : 'paused';
+    const entries = nodes.map((subject) => entryIn(observer, subject, shownTone(observer, subject)));
+    const fault = isDown(state.view, observer) ? 'down' : 'paused';
     return { observer, entries, label: entries.some(({ tone }) => tone === 'stopped') ? fault : 'heard' };
   });
 }
 
-const isDoubt = (tone: Tone) => tone === 'down' || tone === 'suspected';
+/** An entry shows its silence only once the heartbeat is overdue. `focus` is the entry that the caption is about. */
+export const figureTables = (state: ShownGossip, focus: Focus | undefined): Table[] =>
+  tablesOf(state, (observer, subject, tone) => {
+    const belief = state.view.membership.get(observer)?.get(subject);
+    const percent = belief && tone === 'up' && state.hasSilence ? silencePercent(state, belief) : 0;
+    return {
+      ...entryOf(state, observer, subject, false),
+      tone,
+      kind: isDoubt(tone) ? tone : 'up',
+      percent: percent >= OVERDUE_PERCENT ? percent : undefined,
+      isChanged: tone === 'risen',
+      isInQuestion: observer === focus?.observer && subject === focus.subject && isDoubt(tone),
+    };
+  });
 
-/** The sign that tells a tone apart without its colour. */
-export function toneShape(tone: Tone): string | undefined {
-  if (tone === 'restarted') return '↻';
-  return isDoubt(tone) ? CELL_SHAPES[tone] : undefined;
-}
+/** Every entry shows its silence. Those that `round` changed stand out, and so do those about `inQuestion`. */
+export const detailedTables = (state: ShownGossip, inQuestion: NodeId, round: Round | undefined): Table[] =>
+  tablesOf(state, (observer, subject, tone) => {
+    const entry = entryOf(state, observer, subject, true);
+    const { roseAt = state.at } = state.view.membership.get(observer)?.get(subject) ?? {};
+    const age = state.hasSilence ? `${ageText(state.at - roseAt)} ago` : undefined;
+    return {
+      ...entry,
+      tone,
+      note: entry.kind === 'up' ? age : NOTES[entry.kind],
+      isChanged: changedAt(observer, round, state.view).has(subject),
+      isInQuestion: subject === inQuestion,
+    };
+  }).filter(({ observer }) => state.rows.includes(observer));
+
+const isDoubt = (tone: Tone): tone is 'down' | 'suspected' => tone === 'down' || tone === 'suspected';
 
 /** Omits the counters, which change too often to be listened to. */
 export function describeTables(tables: readonly Table[]): string {
@@ -90,16 +102,19 @@ interface TableProps {
 }
 
 const MIN_FONT_PX = 11;
+/** Between the entries, and around the table. */
+const GAP_PX = { roomy: 3, tight: 2 };
 const labelPxOf = ({ fontPx }: FigureRoom): number => Math.max(MIN_FONT_PX, 0.86 * fontPx);
+const columnsOf = ([first]: readonly Table[]): readonly NodeId[] => first?.entries.map(({ subject }) => subject) ?? [];
 const nameWidthOf = (tables: readonly Table[], px: number): number =>
-  Math.max(0, ...tables.map(({ observer }) => estimateWidth(observer, px)));
+  Math.max(0, ...columnsOf(tables).map((node) => estimateWidth(node, px)));
 
 /** The sizes do not depend on the beliefs, so that the table keeps its shape when a node is marked down. */
 function measureCounters(tables: readonly Table[], room: FigureRoom) {
-  const count = tables.length;
+  const count = columnsOf(tables).length;
   const labelPx = labelPxOf(room);
   const nameWidth = nameWidthOf(tables, labelPx);
-  const highest = Math.max(10, ...tables.flatMap(({ entries }) => entries.map(({ heartbeat }) => heartbeat)));
+  const highest = Math.max(10, ...tables.flatMap(({ entries }) => entries.map(({ heartbeat = 0 }) => heartbeat)));
   const counterEm = 1.45 + 0.65 * String(highest).length;
 
   const wordWidth = estimateWidth(' paused', labelPx);
@@ -107,8 +122,8 @@ function measureCounters(tables: readonly Table[], room: FigureRoom) {
   const labelWidth = nameWidth + (hasWords ? wordWidth : 4);
   const headHeight = 1.35 * labelPx;
   const width = Math.min((room.width - labelWidth) / count, 6.5 * room.fontPx);
-  const height = Math.min((room.height - headHeight) / count, 3.1 * room.fontPx);
-  const gap = height > 2.2 * room.fontPx ? 3 : 2;
+  const height = Math.min((room.height - headHeight - 2 * GAP_PX.roomy) / tables.length, 3.1 * room.fontPx);
+  const gap = GAP_PX[height > 2.2 * room.fontPx ? 'roomy' : 'tight'];
 
   const counterPx = Math.min(room.fontPx, (width - gap) / counterEm, (height - gap) / 1.1);
   const fits = counterPx >= MIN_FONT_PX && nameWidth <= width && labelPx <= height;
@@ -118,63 +133,58 @@ function measureCounters(tables: readonly Table[], room: FigureRoom) {
 export const fitsCounters = (tables: readonly Table[], room: FigureRoom): boolean =>
   tables.length <= MAX_COUNTER_COLUMNS && measureCounters(tables, room).fits;
 
-const LOOKS: Readonly<Record<Tone, string>> = {
-  up: 'bg-raised text-ink',
-  risen: 'bg-accent-soft font-bold text-accent',
-  restarted: 'bg-raised font-bold text-ink',
-  suspected: 'bg-warn-soft font-semibold text-warn',
-  down: 'bg-bad-soft font-semibold text-bad',
-  stopped: 'border border-dashed border-line-strong',
-  blank: 'bg-raised',
-};
-const LABEL_LOOKS = { heard: '', down: 'font-semibold text-bad', paused: 'font-semibold text-warn' };
+const LABEL_LOOKS = { heard: 'font-normal', down: 'font-semibold text-bad', paused: 'font-semibold text-warn' };
 
-export function CounterTable({ tables, room }: TableProps) {
+/** An entry with a note needs this size, in units of the font. */
+const NOTE_EM = { width: 4.2, height: 2.9 };
+
+/** With a `caption`, it is the Gossip view's table, whose entries are buttons. */
+export function CounterTable({ tables, room, caption }: TableProps & { readonly caption?: string }) {
   const { hasWords, labelPx, counterPx, labelWidth, headHeight, width, height, gap } = measureCounters(tables, room);
-  const rows = `${headHeight}px repeat(${tables.length}, ${height - gap}px)`;
-  const columns = `${labelWidth}px repeat(${tables.length}, ${width - gap}px)`;
+  const columns = columnsOf(tables);
+  const hasNotes = width >= NOTE_EM.width * room.fontPx && height >= NOTE_EM.height * room.fontPx;
 
   return (
-    <div
-      className="grid leading-none whitespace-nowrap"
-      style={{ gridTemplate: `${rows} / ${columns}`, gap, fontSize: labelPx }}
+    <table
+      className="table-fixed border-separate leading-none whitespace-nowrap"
+      style={{ width: labelWidth + columns.length * width, borderSpacing: gap, fontSize: labelPx }}
     >
-      <span />
-      {tables.map(({ observer }) => (
-        <span key={observer} data-part={`node:${observer}`} className="place-self-center">
-          {observer}
-        </span>
-      ))}
-      {tables.map(({ observer, label, entries }) => (
-        <div key={observer} data-heard-by={observer} className="contents">
-          <span className={`self-center ${LABEL_LOOKS[label]}`}>{hasWords ? `${observer} ${label}` : observer}</span>
-          {entries.map((entry) => (
-            <Counter key={entry.subject} entry={entry} fontSize={counterPx} />
+      {caption && <caption className="pb-1 text-left leading-tight font-semibold whitespace-normal">{caption}</caption>}
+      <thead>
+        <tr style={{ height: headHeight }}>
+          <td style={{ width: labelWidth - 2 * gap }} />
+          {columns.map((node) => (
+            <th key={node} scope="col" data-part={`node:${node}`} className="truncate p-0 leading-tight font-normal">
+              {node}
+            </th>
           ))}
-        </div>
-      ))}
-    </div>
-  );
-}
-
-function Counter({ entry, fontSize }: { readonly entry: Entry; readonly fontSize: number }) {
-  const { tone, heartbeat, silence, isInQuestion, parts } = entry;
-  const shape = toneShape(tone);
-
-  return (
-    <div
-      data-tone={tone}
-      data-part={parts.join(' ')}
-      style={{ fontSize }}
-      className={`relative flex items-center justify-center rounded-[0.35em] tabular-nums ${LOOKS[tone]} ${isInQuestion ? 'border-2 border-current' : ''}`}
-    >
-      {tone !== 'blank' && `${shape === undefined ? '' : `${shape} `}${heartbeat || '–'}`}
-      {silence !== undefined && (
-        <span data-part="silence" className="absolute inset-x-[15%] bottom-[8%] h-[8%] rounded-full bg-line">
-          <span className="block h-full rounded-full bg-ink-2/60" style={{ width: `${silence}%` }} />
-        </span>
-      )}
-    </div>
+        </tr>
+      </thead>
+      <tbody>
+        {tables.map(({ observer, label, entries }) => (
+          <tr key={observer} data-heard-by={observer} data-part={`row:${observer}`} style={{ height: height - gap }}>
+            <th scope="row" className={`p-0 text-left ${LABEL_LOOKS[label]}`}>
+              {hasWords ? `${observer} ${label}` : observer}
+            </th>
+            {entries.map(({ note, ...entry }) => (
+              <td
+                key={entry.subject}
+                data-part={caption && entry.isChanged ? 'exchange' : undefined}
+                className="relative p-0"
+                style={{ fontSize: counterPx }}
+              >
+                <MembershipEntry
+                  {...entry}
+                  note={hasNotes ? note : undefined}
+                  isInert={caption === undefined}
+                  className="absolute! inset-0 flex-col justify-center leading-none!"
+                />
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }
 

@@ -1,9 +1,10 @@
-// One entry of a node's membership table, as the cards and the matrix draw it.
+// One entry of a node's membership table, as the cards and the tables draw it.
 
 import { memo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { MemberStatusView } from '../../../trace/views/views';
+import type { Tone } from './belief-squares';
 import { CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
 import type { ShownGossip } from './shown-gossip';
 
@@ -14,6 +15,12 @@ const TONES: Readonly<Record<CellState, string>> = {
   suspected: 'bg-warn-soft font-bold text-warn',
   down: 'bg-bad-soft font-bold text-bad',
 };
+
+/** The sign that tells an entry apart without its colour. */
+export function toneShape(tone: Tone | CellState): string | undefined {
+  if (tone === 'restarted') return '↻';
+  return tone === 'down' || tone === 'suspected' ? CELL_SHAPES[tone] : undefined;
+}
 
 /** The time since the counter last rose, as a percentage of the suspicion timeout. */
 export const silencePercent = ({ at, settings }: GossipState, { roseAt }: MemberStatusView): number =>
@@ -46,12 +53,18 @@ interface EntryProps extends ReturnType<typeof entryOf> {
   /** Whether the drawn round of gossip changed it. */
   readonly isChanged: boolean;
   readonly isFaded?: boolean;
+  /** A table of all nodes also marks the entries of a node that has stopped, and those about one that has restarted. */
+  readonly tone?: Tone;
+  /** Whether it is only a part of a picture, and no button. */
+  readonly isInert?: boolean;
   readonly className: string;
 }
 
+const CARD_COUNTER = { short: 'text-[1.1em]', long: 'max-w-full truncate text-xs' };
+
 /** An ancestor handles its clicks. */
 export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) {
-  const { observer, subject, kind, heartbeat, description, percent, name, note, isInQuestion, isChanged } = props;
+  const { observer, subject, kind, tone, heartbeat, description, percent, name, note, isInQuestion, isChanged } = props;
   if (props.isBlank) return <span className={`block ${props.className}`} />;
 
   const isDoubted = kind === 'suspected' || kind === 'down';
@@ -59,6 +72,9 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
   let look = TONES[kind];
   if (props.isFaded && !isDoubted) look = 'text-xs text-ink-2';
   else if (isChanged && kind === 'up') look = 'bg-accent-soft font-bold text-accent';
+  else if (tone === 'stopped' && !isDoubted) look = 'border-dashed border-line-strong!';
+  else if (tone === 'restarted') look = 'bg-raised font-bold';
+  const shape = (name ?? note) === undefined && toneShape(tone === 'restarted' ? tone : kind);
 
   const facts = [
     heartbeat ? `heartbeat ${heartbeat}` : 'no heartbeat',
@@ -67,17 +83,23 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
     isChanged && kind === 'up' && 'just arrived',
   ];
 
+  const Cell = props.isInert ? 'span' : 'button';
+  const control = !props.isInert && {
+    type: 'button' as const,
+    title: description ?? subject,
+    'aria-label': `${subject} in ${observer}’s table: ${facts.filter(Boolean).join(', ')}`,
+    tabIndex: isInQuestion ? 0 : -1,
+    'data-observer': observer,
+    'data-subject': subject,
+  };
+
   return (
-    <button
-      type="button"
-      title={description ?? subject}
-      aria-label={`${subject} in ${observer}’s table: ${facts.filter(Boolean).join(', ')}`}
-      tabIndex={isInQuestion ? 0 : -1}
-      data-observer={observer}
-      data-subject={subject}
+    <Cell
+      {...control}
+      data-tone={tone}
       data-state={kind}
       data-changed={isChanged ? '' : undefined}
-      data-part={kind === 'own' ? part : `${part} of:${subject} by:${observer}`}
+      data-part={observer === subject ? part : `${part} of:${subject} by:${observer}`}
       className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${props.className} ${look} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
     >
       {name !== undefined && (
@@ -85,16 +107,21 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
           {name}
         </span>
       )}
-      <span translate="no" className={(heartbeat ?? 0) > 999 ? 'max-w-full truncate text-xs' : 'text-[1.1em]'}>
-        {isDoubted && (name ?? note) === undefined && `${CELL_SHAPES[kind]} `}
+      <span
+        translate="no"
+        className={name === undefined ? '' : CARD_COUNTER[(heartbeat ?? 0) > 999 ? 'long' : 'short']}
+      >
+        {shape && `${shape} `}
         {heartbeat || '–'}
       </span>
-      {note !== undefined && <span className="max-w-full truncate text-[0.85em] font-normal">{note}</span>}
+      {note !== undefined && (
+        <span className="max-w-full truncate text-[0.85em] leading-tight font-normal">{note}</span>
+      )}
       {percent !== undefined && (
-        <span data-part="silence" className="absolute inset-x-1 bottom-0.5 h-1 rounded-full bg-line">
+        <span data-part="silence" className="absolute inset-x-1 bottom-[4%] h-[min(0.25rem,9%)] rounded-full bg-line">
           <span className="block h-full rounded-full bg-ink-2" style={{ width: `${percent}%` }} />
         </span>
       )}
-    </button>
+    </Cell>
   );
 });
