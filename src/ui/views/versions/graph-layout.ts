@@ -1,10 +1,12 @@
 // Turns the grid of a key's versions into boxes and edges that fill the room, and lines up the cells of their clocks.
+// The Overview's figure has the compact form, which never scrolls.
 
+import { sum } from 'd3';
 import type { VersionNode } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
-import type { Box } from '../picture/geometry/label-placement';
+import { type Box, centreOf } from '../picture/geometry/label-placement';
 import { clamp, type Point } from '../picture/geometry/ring-geometry';
-import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
+import { bottomOf, estimateWidth, FONT, type PictureLayout, pathThrough } from '../picture/picture-layout';
 import { layoutVersionsThatFit, MAX_VERSIONS, type ShownGraph, tileVersions } from './version-layout';
 
 export interface GraphRequest {
@@ -47,11 +49,14 @@ export interface Edge {
   readonly end: readonly Point[];
 }
 
-export interface GraphLayout extends PictureLayout {
-  readonly versions: readonly VersionNode[];
+export interface PlacedGraph extends PictureLayout {
   /** By version id, or `MERGE`. */
   readonly boxes: ReadonlyMap<string, Box>;
   readonly edges: readonly Edge[];
+}
+
+export interface GraphLayout extends PlacedGraph {
+  readonly versions: readonly VersionNode[];
   readonly columns: ClockColumns;
   /** The lines that a box has for an object's fields. With 0, the value has one line. */
   readonly fieldLines: number;
@@ -109,26 +114,22 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   const leastGapY = hasSigns ? signsGap : isSideways || extent === 'tiles' ? GAP.track : GAP.rank - 10;
   const gapY = clamp(spare(height, boxHeight, rows), leastGapY, extent === 'tiles' ? GAP.track : leastGapY + 24);
 
-  const boxes = new Map(
-    [...shown.cells].map(([id, { rank, track }]): [string, Box] => {
-      const [column, row] = isSideways ? [rank, track] : [track, rank];
-      const corner = { x: MARGIN + column * (boxWidth + gapX), y: MARGIN + row * (boxHeight + gapY) };
-      return [id, { ...corner, width: boxWidth, height: boxHeight }];
-    }),
-  );
-  const [first] = request.compared.flatMap(({ id }) => boxes.get(id) ?? []).sort((a, b) => a.y - b.y);
+  const placed = placeGraph(shown, {
+    isSideways,
+    sizeOf: () => ({ width: boxWidth, height: boxHeight }),
+    gap: { width: gapX, height: gapY },
+    margin: MARGIN,
+  });
+  const [first] = request.compared.flatMap(({ id }) => placed.boxes.get(id) ?? []).sort((a, b) => a.y - b.y);
 
   return {
-    width: columns * (boxWidth + gapX) - gapX + 2 * MARGIN,
-    height: rows * (boxHeight + gapY) - gapY + 2 * MARGIN,
+    ...placed,
     isCrowded:
       shown.versions.length < Math.min(versions.length, 6) ||
       (fieldLines === 0 && request.fields > 1) ||
       boxWidth < Math.min(needed, WIDTH.usual),
     versions: shown.versions,
-    boxes,
     fieldLines,
-    edges: edgesOf(shown, boxes, isSideways, isSideways ? gapX : gapY),
     columns: columnsOf(shown.versions, request, boxWidth - BOX.frame),
     signs: hasSigns && first ? { ...first, y: bottomOf(first), height: gapY } : undefined,
     isSideways,
@@ -198,13 +199,35 @@ function columnsOf(shown: readonly VersionNode[], { compared, clocks }: GraphReq
   };
 }
 
+type Graph = Omit<ShownGraph, 'versions'>;
+
+interface Grid {
+  /** Whether time runs to the right instead of down. */
+  readonly isSideways: boolean;
+  /** The size of a rank's boxes. Only their length in the direction of time may depend on the rank. */
+  readonly sizeOf: (rank: number) => Size;
+  readonly gap: Size;
+  readonly margin?: number;
+}
+
+export function placeGraph(graph: Graph, { isSideways, sizeOf, gap, margin = 0 }: Grid): PlacedGraph {
+  const [along, across] = isSideways ? (['width', 'height'] as const) : (['height', 'width'] as const);
+  const cornerOf = (rank: number, track: number): Point => {
+    const time = margin + sum(Array.from({ length: rank }, (_, before) => sizeOf(before)[along] + gap[along]));
+    const side = margin + track * (sizeOf(0)[across] + gap[across]);
+    return isSideways ? { x: time, y: side } : { x: side, y: time };
+  };
+
+  const boxes = new Map(
+    [...graph.cells].map(([id, { rank, track }]) => [id, { ...cornerOf(rank, track), ...sizeOf(rank) }]),
+  );
+  const end = cornerOf(graph.ranks, graph.tracks);
+  const size = { width: end.x - gap.width + margin, height: end.y - gap.height + margin };
+  return { ...size, boxes, edges: edgesOf(graph, boxes, isSideways, gap[along]) };
+}
+
 /** An edge bends in the gap after its parent, and then runs along its child's track. */
-function edgesOf(
-  { nodes }: ShownGraph,
-  boxes: GraphLayout['boxes'],
-  isSideways: boolean,
-  gap: number,
-): readonly Edge[] {
+function edgesOf({ nodes }: Graph, boxes: GraphLayout['boxes'], isSideways: boolean, gap: number): readonly Edge[] {
   const point = (along: number, across: number) => (isSideways ? { x: along, y: across } : { x: across, y: along });
   const text = ({ x, y }: Point) => `${x} ${y}`;
   const axesOf = ({ x, y, width, height }: Box) =>
@@ -226,4 +249,140 @@ function edgesOf(
       return { child, d, end: [point(bent, across), point(to.start - 1, across)] };
     }),
   );
+}
+
+/** A `card` has a heading, its value and its clock. A `row` has the clock in its heading, and a `chip` only one line. */
+export type CardShape = 'card' | 'row' | 'chip';
+
+export interface CompactRequest {
+  /** Oldest first. */
+  readonly versions: readonly VersionNode[];
+  /** The versions that the figure is about, oldest first. */
+  readonly featured: readonly VersionNode[];
+  /** The lines that the values could fill: one for each field of an object, or two for another long value. */
+  readonly fields: number;
+  readonly hasClock: boolean;
+}
+
+export interface CompactLayout extends PlacedGraph, Pick<GraphLayout, 'versions' | 'fieldLines'> {
+  readonly shapeOf: (version: VersionNode) => CardShape;
+  /** The featured versions that have no room. */
+  readonly more?: { readonly count: number; readonly box: Box } | undefined;
+}
+
+/** `padding` includes the border. */
+export const CARD = { line: 18, padding: 11, frame: 20 } as const;
+const COMPACT = {
+  height: { row: 46, chip: 26 },
+  width: { alone: 230, paired: 300, leastRow: 250, mostRow: 460 },
+  gap: { track: 12, least: 20, most: 60, row: 5, trunk: 30 },
+  ranks: 4,
+  /** With room for fewer than `belowParent` rows, their parent is left out. */
+  rows: { most: 6, belowParent: 5 },
+} as const;
+
+interface Plan {
+  /** The shapes of the ranks that must fit, newest first. Older ranks are chips. */
+  readonly shapes: readonly CardShape[];
+  readonly fieldLines: number;
+}
+
+/** Returns the ways to draw a graph, the most detailed first. */
+function plansFor({ fields }: CompactRequest, room: Size): readonly Plan[] {
+  const most = Math.min(fields, FIELD_LINES.most);
+  const counts = Array.from({ length: Math.max(0, most - FIELD_LINES.least) + 1 }, (_, i) => most - i);
+  const withFields = (...shapes: CardShape[]) => counts.map((fieldLines) => ({ shapes, fieldLines }));
+  const withLabel = (...shapes: CardShape[]) => ({ shapes, fieldLines: 0 });
+  const low = room.width >= 2 * COMPACT.width.leastRow ? 'row' : 'card';
+
+  return [
+    ...withFields('card', 'card', 'card').slice(0, 1),
+    ...withFields('card', 'card'),
+    ...withFields('card', 'chip'),
+    withLabel(low, 'chip'),
+    withLabel(low),
+  ];
+}
+
+/** With less room, older versions shrink to one line and are then left out. Three or more featured versions are rows. */
+export function layOutCompact(request: CompactRequest, room: Size): CompactLayout {
+  const { versions, featured, hasClock } = request;
+  if (featured.length > 2) return layOutRows(request, room);
+
+  const graphs = Array.from({ length: COMPACT.ranks }, (_, i) =>
+    layoutVersionsThatFit(versions, featured, featured, { ranks: COMPACT.ranks - i, tracks: 2 }, false),
+  );
+  for (const plan of plansFor(request, room))
+    for (const graph of graphs) {
+      const hasEnoughRanks = graph.ranks >= plan.shapes.length || graph === graphs[0];
+      const layout = hasEnoughRanks ? placeCompact(graph, plan, hasClock, room) : undefined;
+      if (layout && layout.height <= room.height + 0.5) return layout;
+    }
+  return placeCompact(tileVersions(featured, 2), { shapes: [], fieldLines: 0 }, hasClock, room);
+}
+
+function placeCompact(graph: ShownGraph, { shapes, fieldLines }: Plan, hasClock: boolean, room: Size): CompactLayout {
+  const { ranks, tracks, cells, versions } = graph;
+  const { track, least, most } = COMPACT.gap;
+  const shapeAt = (rank: number) => shapes[ranks - 1 - rank] ?? 'chip';
+  const cardHeight = CARD.frame + (1 + Math.max(1, fieldLines) + Number(hasClock)) * CARD.line;
+  const heightAt = (rank: number) => ({ ...COMPACT.height, card: cardHeight })[shapeAt(rank)];
+
+  const widest = COMPACT.width[tracks > 1 || shapes[0] === 'row' ? 'paired' : 'alone'];
+  const width = Math.min(widest, (room.width + track) / tracks - track);
+  const spare = room.height - sum(Array.from({ length: ranks }, (_, rank) => heightAt(rank)));
+  const gap = { width: track, height: clamp(spare / Math.max(1, ranks - 1), least, most) };
+  return {
+    ...placeGraph(graph, { isSideways: false, sizeOf: (rank) => ({ width, height: heightAt(rank) }), gap }),
+    versions,
+    fieldLines,
+    shapeOf: ({ id }) => shapeAt(cells.get(id)?.rank ?? 0),
+    isCrowded: shapes[1] !== 'card',
+  };
+}
+
+/** The rows branch from one trunk, if they have a parent in common. */
+function layOutRows({ versions, featured }: CompactRequest, room: Size): CompactLayout {
+  const { height: heights, gap, rows } = COMPACT;
+  const pitchOf = (shape: keyof typeof heights) => heights[shape] + gap.row;
+  const childrenOf = ({ id }: VersionNode) => featured.filter(({ parents }) => parents.includes(id));
+  const wanted = Math.min(featured.length, rows.most);
+  const hasRoomForParent = room.height >= (1 + Math.min(wanted, rows.belowParent)) * pitchOf('chip');
+  const parent = hasRoomForParent
+    ? versions.findLast((version) => !featured.includes(version) && childrenOf(version).length > 1)
+    : undefined;
+
+  const [left, top] = parent ? [gap.trunk, pitchOf('chip') + gap.row] : [0, 0];
+  const capacity = (shape: keyof typeof heights) =>
+    Math.max(1, Math.floor((room.height - top + gap.row) / pitchOf(shape)));
+  const shape = capacity('row') >= wanted ? 'row' : 'chip';
+  const columns = parent || capacity(shape) >= wanted ? 1 : 2;
+  const places = Math.min(wanted, columns * capacity(shape));
+  const shown = places < featured.length ? featured.slice(1 - places) : featured;
+
+  const width = Math.min(room.width, columns * COMPACT.width.mostRow);
+  const pitchX = (width - left + gap.row) / columns;
+  const boxAt = (place: number): Box => ({
+    x: left + (place % columns) * pitchX,
+    y: top + Math.floor(place / columns) * pitchOf(shape),
+    width: pitchX - gap.row,
+    height: heights[shape],
+  });
+  const boxes = new Map(shown.map(({ id }, place) => [id, boxAt(place)]));
+  if (parent) boxes.set(parent.id, { x: 0, y: 0, width, height: heights.chip });
+
+  const trunk = { x: gap.trunk / 3, y: heights.chip };
+  const edges = shown.flatMap(({ id, parents }, place): Edge | readonly [] => {
+    const end = [trunk.x, left - 2].map((x) => ({ x, y: centreOf(boxAt(place)).y }));
+    return parent && parents.includes(parent.id) ? { child: id, d: pathThrough([trunk, ...end]), end } : [];
+  });
+
+  const last = boxAt(places - 1);
+  const count = featured.length - shown.length;
+  return {
+    ...{ width, height: bottomOf(last), boxes, edges, fieldLines: 0, isCrowded: !hasRoomForParent },
+    versions: parent ? [parent, ...shown] : shown,
+    shapeOf: (version) => (version === parent ? 'chip' : shape),
+    more: count > 0 ? { count, box: last } : undefined,
+  };
 }

@@ -9,6 +9,7 @@ import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
+import type { Box } from '../picture/geometry/label-placement';
 import { nodeTile } from '../picture/node-box';
 import { inBox, units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
@@ -18,7 +19,7 @@ import { valueText, WRAPPED_LINES } from '../picture/value-text';
 import { VersionChip } from '../picture/version-chip';
 import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
-import { CARD, type PlacedVersion } from './figure-layout';
+import { CARD, type CardShape } from './graph-layout';
 import type { KeyModel } from './key-model';
 import { type Order, OrderLine, widthOf } from './order-line';
 import type { ShownKey } from './shown-key';
@@ -175,7 +176,10 @@ export function VersionBox(props: VersionBoxProps) {
   );
 }
 
-interface CompactBoxProps extends PlacedVersion, Order {
+interface CompactBoxProps extends Order {
+  readonly version: VersionNode;
+  readonly box: Box;
+  readonly shape: CardShape;
   readonly shown: ShownKey;
   readonly fields: FieldLines | undefined;
   /** The lines that a card has for its fields or its value. */

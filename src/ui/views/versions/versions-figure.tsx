@@ -11,10 +11,10 @@ import { useHiddenParts } from '../../session/use-screen';
 import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { useSubject } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture } from '../picture/picture';
-import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
+import { FONT, fitLayout } from '../picture/picture-layout';
 import { fieldLinesOf, fieldNamesOf } from './field-lines';
-import { CARD, layOutFigure } from './figure-layout';
 import { noteText } from './figure-text';
+import { CARD, layOutCompact } from './graph-layout';
 import { byNumber, type Comparison, compareVersions, decidingEntries, pickPairToCompare } from './relation';
 import type { ShownKey } from './shown-key';
 import { useKeyModel } from './use-key-model';
@@ -144,8 +144,12 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
   };
   // Large text gives way, but only if everything then fits.
   const scale = room.fontPx / FONT.small;
-  const fitted = fitLayout(room, [scale, Math.min(1, scale), scale], (within) => layOutFigure(request, within));
-  const { cards, arrows, fieldLines, more } = fitted.layout;
+  const fitted = fitLayout(room, [scale, Math.min(1, scale), scale], (within) => layOutCompact(request, within));
+  const { boxes, edges, shapeOf, fieldLines, more } = fitted.layout;
+  const cards = fitted.layout.versions.flatMap((version) => {
+    const box = boxes.get(version.id);
+    return box ? { version, box, shape: shapeOf(version) } : [];
+  });
 
   const detailed = cards.filter(({ shape }) => shape !== 'chip').map(({ version }) => version);
   const width = (cards[0]?.box.width ?? 0) - 2 * CARD.padding;
@@ -160,8 +164,8 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
     <div className="flex size-full">
       <Picture fitted={fitted} isStill={isBusy}>
         <Lines size={fitted.layout}>
-          {arrows.map((points) => (
-            <Arrow key={pathThrough(points)} points={points} colour="var(--line-strong)" weight={0.75} />
+          {edges.map(({ d, end }) => (
+            <Arrow key={d} d={d} points={end} colour="var(--line-strong)" weight={0.75} />
           ))}
         </Lines>
         {cards.map((card) => (
