@@ -67,6 +67,10 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   lost: 'lost',
   reaped: 'purged',
 };
+/** The classes of a box's frame. */
+export const frameOf = (status: VersionStatus): string =>
+  `flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 ${LOOKS[status]}`;
+
 /** Their tags are the first thing that a small box leaves out. */
 const USUAL: readonly VersionStatus[] = ['current', 'sibling', 'superseded', 'unheld'];
 const EXPLAINED: readonly VersionStatus[] = ['losing', 'overruled', 'lost', 'reaped'];
@@ -87,7 +91,7 @@ const attributesOf = (version: VersionNode, shown: ShownKey, place: CSSPropertie
   style: { ...place, ...versionVariables(versionColourIndex(version.label)) },
 });
 
-function Name({ label }: { readonly label: string | undefined }) {
+export function Name({ label }: { readonly label: string | undefined }) {
   if (!label) return null;
 
   return (
@@ -104,7 +108,7 @@ export function VersionBox(props: VersionBoxProps) {
   const isPlain = !hasLabels && !hasClocks;
   const hasValue = version.value !== undefined && value.text !== label;
   const changes = hasItems && hasValue ? shown.itemChangesOf(version) : undefined;
-  const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[status ?? 'superseded'];
+  const frame = frameOf(changes && isFaultyMerge(changes) ? 'lost' : (status ?? 'superseded'));
 
   const isUsual = status !== undefined && USUAL.includes(status);
   const fullTag = isAncestor ? 'ancestor' : status && TAGS[status];
@@ -142,7 +146,7 @@ export function VersionBox(props: VersionBoxProps) {
       title={description}
       {...moving(version.id, { from: version.parents.length === 1 ? version.parents[0] : undefined })}
       {...attributesOf(version, shown, props.place)}
-      className={`flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 text-left hover:bg-raised ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
+      className={`${frame} text-left hover:bg-raised ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => props.onPick(version)}
     >
       <span className="flex h-6.5 w-full shrink-0 items-baseline gap-2 px-0.5">

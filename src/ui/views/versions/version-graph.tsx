@@ -4,14 +4,12 @@ import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { type Values, valueLabel } from '../../../trace/text/value-label';
 import type { VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
-import { vectorClockText } from '../../format/values';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
 import { useLessonStepScene } from '../network/scene/use-ring-frame';
@@ -20,6 +18,7 @@ import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
 import { markDifferences } from '../picture/value-change';
 import { valueText } from '../picture/value-text';
+import { ClockCells } from './clock-cells';
 import { comparisonSign } from './clock-comparison';
 import { fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
 import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
@@ -27,7 +26,7 @@ import { type Comparison, decidingEntries } from './relation';
 import type { MergeNote, ShownKey } from './shown-key';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
-import { describeClock, isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
+import { describeClock, isOrderedByTimestamp, mergedClock, shownClock } from './version-text';
 
 interface VersionGraphProps {
   readonly shown: ShownKey;
@@ -327,56 +326,3 @@ const conflictText = ({ conflicts }: MergeNote): string => {
   const path = first === undefined || first.path === '' ? 'the value' : first.path;
   return `${path} differs${conflicts.length > 1 ? ` +${conflicts.length - 1}` : ''}`;
 };
-
-interface ClockCellsProps extends ShownClock {
-  readonly columns: ClockColumns;
-  /** The actors whose entries decide a comparison. */
-  readonly deciding?: readonly string[];
-  readonly isDotDeciding?: boolean;
-}
-
-const CELL = 'min-w-0 flex-1 truncate rounded-md text-center leading-8 font-semibold';
-const DECIDING = 'bg-ink text-bg';
-
-function ClockCells({ clock, dot, isShared, dropped = [], columns, deciding = [], isDotDeciding }: ClockCellsProps) {
-  return (
-    <span
-      data-part="clock"
-      title={`[${vectorClockText(clock)}]${dot ? ` + ${versionId(dot)}` : ''}`}
-      style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
-      className="mt-1 flex w-full shrink-0 items-center gap-1"
-    >
-      {columns.labelWidth > 0 && (
-        <span
-          aria-hidden
-          className="w-min min-w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2"
-        >
-          {dot ? 'context +\u00a0dot' : `${isShared ? 'shared' : 'vector'} clock`}
-        </span>
-      )}
-      {columns.actors.map((actor) => {
-        const counter = counterOf(clock, actor);
-        const look = deciding.includes(actor) ? DECIDING : `bg-raised ${counter === 0 ? 'text-ink-2' : 'text-ink'}`;
-        return (
-          <span
-            translate="no"
-            key={actor}
-            data-deciding={deciding.includes(actor) ? '' : undefined}
-            className={`${CELL} ${look} ${dropped.includes(actor) ? 'line-through decoration-bad decoration-2' : ''}`}
-          >
-            {`${actor}:${counter} `}
-          </span>
-        );
-      })}
-      {columns.isPartial && <span className="-mx-1 text-xs text-ink-2">…</span>}
-      {dot !== undefined && (
-        <span
-          translate="no"
-          className={`${CELL} grow-[1.25] ring-1 ring-ink ring-inset ${isDotDeciding ? DECIDING : 'text-ink'}`}
-        >
-          +{versionId(dot)}
-        </span>
-      )}
-    </span>
-  );
-}

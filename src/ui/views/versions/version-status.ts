@@ -6,12 +6,6 @@ import type { VersionNode } from '../../../trace/views/views';
 export type VersionStatus =
   'current' | 'sibling' | 'false-sibling' | 'superseded' | 'losing' | 'overruled' | 'lost' | 'reaped' | 'unheld';
 
-/** CSS classes for a graph box or lane segment that holds a current version. */
-export const CURRENT_LOOKS = {
-  current: 'border-ok bg-ok-soft',
-  sibling: 'border-warn bg-warn-soft',
-} as const;
-
 /** `siblings` is the number of the key's current versions. */
 export function statusOfFate(fate: WriteFate | undefined, siblings: number): VersionStatus {
   switch (fate?.kind) {

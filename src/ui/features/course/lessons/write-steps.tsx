@@ -2,15 +2,24 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { firstPartOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
-import { readAnswer, unbroken } from '../../../../course/problems/answers';
+import { counterIn, readAnswer, sorted, unbroken, type Values } from '../../../../course/problems/answers';
 import { markAnswers } from '../../../../course/problems/marking';
 import type { PosedWrite, Problem } from '../../../../course/problems/problem';
+import { useSize } from '../../../browser/use-size';
 import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
+import { versionColourIndex, versionVariables } from '../../../format/version-colours';
+import { countersText } from '../../../views/common/clock-counters';
+import { clamp } from '../../../views/picture/geometry/ring-geometry';
+import { Arrow, inBox, Lines, Picture, units } from '../../../views/picture/picture';
+import { estimateWidth, FONT } from '../../../views/picture/picture-layout';
+import { ClockCells } from '../../../views/versions/clock-cells';
+import { placeGraph } from '../../../views/versions/graph-layout';
+import { frameOf, Name } from '../../../views/versions/version-box';
+import { layoutGraph } from '../../../views/versions/version-layout';
 import { AnswerField } from '../problems/answer-field';
 import { FeedbackSection, verdictOf } from '../problems/feedback-section';
 import { MarkedAnswer } from '../problems/marked-answer';
-import { WriteGraph } from './write-graph';
 
 interface WriteStepsProps {
   readonly problem: Problem;
@@ -114,5 +123,93 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next }
         )}
       </div>
     </div>
+  );
+}
+
+interface WriteGraphProps {
+  readonly writes: readonly PosedWrite[];
+  /** The number of writes whose answers are shown. */
+  readonly answered: number;
+  /** The clock entered so far for the next write. Undefined if none is being asked. */
+  readonly draft: Values | undefined;
+}
+
+/** In the picture's units. */
+const BOX = { leastWidth: 120, frame: 14, cellFrame: 10, height: 86 };
+const GAP = { width: 28, height: 10 };
+const SCALE = { least: 12 / FONT.small, most: 1.9 };
+const STATUSES = { new: 'losing', stored: 'current', sibling: 'sibling', replaced: 'superseded' } as const;
+
+/** The writes answered so far and the one that is being asked, as the Versions view draws them. */
+function WriteGraph({ writes, answered, draft }: WriteGraphProps) {
+  const [frame, room] = useSize<HTMLElement>();
+  const actors = sorted(writes.map(({ via }) => via));
+  const columns = { actors, isPartial: false, fontSize: FONT.small, labelWidth: 0 };
+  const shown = writes.slice(0, draft === undefined ? answered : answered + 1);
+  const stored = writes[answered - 1]?.siblings ?? [];
+
+  // All writes are laid out, so that no box moves when the next appears.
+  const nodes = writes.map(({ name, read }) => ({ id: name, parents: read }));
+  const cell = BOX.cellFrame + Math.max(...actors.map((actor) => estimateWidth(`${actor}:0`, FONT.small)));
+  const size = { width: Math.max(BOX.leastWidth, BOX.frame + actors.length * cell), height: BOX.height };
+  const layout = placeGraph(
+    { ...layoutGraph(nodes, new Set()), nodes },
+    { isSideways: true, sizeOf: () => size, gap: GAP },
+  );
+  const scale = clamp((room?.width ?? 0) / layout.width, SCALE.least, SCALE.most);
+
+  const boxOf = ({ name, via, read, clock: answer }: PosedWrite) => {
+    const held = stored.length > 1 ? 'sibling' : 'stored';
+    const status = name === writes[answered]?.name ? 'new' : stored.includes(name) ? held : 'replaced';
+    const entries = status === 'new' ? (draft ?? []) : answer;
+    const clock = actors.map((actor) => ({ actor, counter: counterIn(entries, actor), timeMs: 0 }));
+    const clockText = entries.length === 0 ? '' : ` Clock ${countersText({ nodes: actors, clock })}.`;
+    const description = `${name} through ${via}, ${status}.${clockText} Its client had read ${joinWithAnd(read) || 'nothing'}.`;
+    const place = inBox(layout.boxes.get(name) ?? { x: 0, y: 0, ...size });
+
+    return (
+      <li
+        key={name}
+        data-status={status}
+        style={{ ...place, ...versionVariables(versionColourIndex(name)) }}
+        className={`${frameOf(STATUSES[status])} text-center text-xs`}
+      >
+        <p role="img" aria-label={description} className="sr-only" />
+        <div aria-hidden className="contents">
+          <p>
+            <Name label={name} /> <span>through</span> <span translate="no">{via}</span>{' '}
+          </p>
+          <div className="h-9 content-center" style={{ fontSize: units(FONT.large) }}>
+            {entries.length === 0 ? (
+              <span className="font-semibold text-accent">clock? </span>
+            ) : (
+              <ClockCells {...{ clock, columns }} deciding={status === 'new' ? [] : [via]} />
+            )}
+          </div>
+          <p className={status === 'replaced' ? 'text-ink-2' : 'font-semibold'}>{status}</p>
+        </div>
+      </li>
+    );
+  };
+
+  return (
+    <figure ref={frame} className="mx-auto w-full overflow-x-auto low:max-w-104">
+      <Picture fitted={{ layout, scale }}>
+        <Lines size={layout}>
+          {layout.edges
+            .filter(({ child }) => shown.some(({ name }) => name === child))
+            .map(({ d, end }) => (
+              <Arrow key={d} d={d} points={end} colour="var(--ink-2)" weight={0.75} />
+            ))}
+        </Lines>
+        <ol aria-label="Versions">{shown.map(boxOf)}</ol>
+      </Picture>
+      <figcaption
+        aria-hidden
+        className={`pt-1 text-center text-xs text-ink-2 md:pt-5 md:text-base low:hidden ${shown.length > 1 ? '' : 'invisible'}`}
+      >
+        Arrows come from the versions that a put’s client had read.
+      </figcaption>
+    </figure>
   );
 }
