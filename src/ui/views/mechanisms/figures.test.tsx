@@ -264,7 +264,7 @@ describe('the ring', () => {
       <MainDiagram value>
         <WalkFigure />
       </MainDiagram>,
-      { lab, size: WINDOW_ROOMS[0], ui: CART },
+      { lab, size: WINDOW_ROOMS[0], ui: { selectedKey: 'stock:lamp' } },
     );
     expect(all(selector)).not.toEqual([]);
 

@@ -80,7 +80,7 @@ export function usePlacement(): PlacementModel {
       isPerDatacenter: config.replicasPerDc !== undefined,
       canProbe,
       noun: nounOf(config, ring),
-      zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : String(ring.tokenRange?.[0] ?? '0°'),
+      zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : (ring.tokenRange?.toReversed().join(' | ') ?? 'hash wraps around'),
       hasOnlyWalk: hidden.includes('token'),
       showsOwners: !hidden.includes('owners'),
     };

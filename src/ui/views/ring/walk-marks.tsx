@@ -24,20 +24,12 @@ interface BeadRingProps extends WalkMarksProps {
 }
 
 export function BeadRing({ layout, hasRanges = false, children }: BeadRingProps) {
-  const { model, centre, radius, halfWidth, zero, keyRadius, drawnAngle } = layout;
+  const { model, centre, radius, keyRadius, drawnAngle } = layout;
 
   return (
     <>
       <circle cx={centre.x} cy={centre.y} r={radius} fill="none" stroke="var(--line-strong)" strokeWidth="2" />
       {hasRanges && <Ranges layout={layout} />}
-      {zero !== undefined && (
-        <path
-          data-part="wrap"
-          d={`M${centre.x} ${centre.y - radius - halfWidth}v${2 * halfWidth}`}
-          stroke="var(--ink-2)"
-          strokeWidth="1.5"
-        />
-      )}
       <WalkMarks layout={layout}>
         {children}
         {model.otherKeys?.map((other) => {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { NODE_LOOKS, type NodeLook, type PlacedLabel } from '../../picture/geometry/label';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
-import { type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
+import { clamp, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { type Bead, type BeadSpacing, type Beads, magnifyBeads, markTokens, spreadAllBeads } from './beads';
 import type { Place, TokenRing, Walk } from './walk';
@@ -69,6 +69,8 @@ export interface RingOfBeads extends Omit<Beads, 'beads'> {
 const MAX_NAMED_TOKENS = 40;
 /** Named beads take at most this share of the ring if a smaller font allows it, so that uneven ranges still show. */
 const COMFORTABLE_SHARE = 0.88;
+/** Up to this share of the ring, the gaps grow by up to this factor, so that a key's dot stands clear of the beads. */
+const AIRY = { share: 0.82, gaps: 1.7 };
 /** Beyond the whole ring, the gaps between the beads shrink, which is better than losing their names. */
 const CROWDED_SHARE = 1.12;
 const MAX_NAME_CHARACTERS = { given: 16, roomy: 8, low: 5 };
@@ -77,7 +79,7 @@ const MIN_GIVEN_FONT_PX = 4;
 /** The font is chosen for a lens of this many beads, and not for the key's own, so that every key has the same ring. */
 const LENS_BEADS = 17;
 /** In units of the font size. */
-const EM = { bead: 1.85, padding: 0.5, gap: 0.9, key: 0.52, maxRadius: 13 };
+const EM = { bead: 1.85, padding: 0.5, gap: 0.9, key: 0.42, maxRadius: 13 };
 /** The room outside the beads for the lens and the ordinals. A low ring has only `low` above and below. */
 const MARGIN = { xEm: 2.4, yEm: 1.1, yPx: 7, lowPx: 4 };
 const LOW_RING_PX = 150;
@@ -96,7 +98,11 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
     hasGivens || (tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE);
   const count = namesAll ? tokens.length : LENS_BEADS;
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
-  return withBoxes(model, room, size, (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing));
+  if (!namesAll) return withBoxes(model, room, size, magnifyBeads(tokens, model.walk, size.spacing));
+
+  const { bead, gap } = size.spacing;
+  const spacing = { bead, gap: clamp((AIRY.share * TURN) / count - bead, gap, AIRY.gaps * gap) };
+  return withBoxes(model, room, { ...size, spacing }, spreadAllBeads(tokens, model.walk, spacing));
 }
 
 /** Lays out only the walk, for a picture that draws the ring itself. `marked` beads have no names, and never move. */

@@ -12,7 +12,7 @@ import {
   labelPlacer,
   nearestOnEdge,
 } from '../../picture/geometry/label-placement';
-import { interpolatePoint, type Point, pointAtAngle } from '../../picture/geometry/ring-geometry';
+import { interpolatePoint, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { ordinal } from '../../picture/geometry/token-text';
 import type { KnownKey, RingOfBeads, WalkModel } from './bead-ring';
@@ -63,15 +63,10 @@ export function withLabels(ring: RingOfBeads, obstacles: readonly Box[] = []): W
     keyLine,
   );
   const key = placeAll(keyLabel(model, band, ring));
-  const lens = placeAll(
-    lensLabels(band, ring)
-      .filter((label) => placeLabel(label, labelPlacer(room.bounds, taken, band)))
-      .slice(0, 1),
-  );
-  const zero = placeAll(
-    zeroLabel(band, ring),
-    ordinals.map(({ box }) => insetBox(box, -2 * ring.fontPx, 0)),
-  );
+  const placeFirst = (labels: readonly Label[], reserved: readonly Box[] = []) =>
+    placeAll(labels.filter((label) => placeLabel(label, labelPlacer(room.bounds, [...taken, ...reserved], band))).slice(0, 1), reserved);
+  const lens = placeFirst(lensLabels(band, ring));
+  const zero = placeFirst(zeroLabels(band, ring), ordinals.map(({ box }) => insetBox(box, -ring.fontPx, 0)));
   const others = placeAll((model.otherKeys ?? []).flatMap((other) => otherKeyLabel(band, ring, other)));
   return { ...ring, labels: [...numbers, ...ordinals, ...notes, ...key, ...lens, ...zero, ...others] };
 }
@@ -187,9 +182,20 @@ function lensLabels(band: Band, ring: RingOfBeads): Label[] {
   );
 }
 
-function zeroLabel(band: Band, ring: RingOfBeads): Label[] {
+/** How near its line comes to the ring, in px. It never crosses the walk. */
+const ZERO_GAP_PX = 5;
+
+/** Points at the top of the ring from outside, or else from inside, unless the walk's own labels are there. */
+function zeroLabels(band: Band, ring: RingOfBeads): Label[] {
   if (ring.zero === undefined) return [];
 
-  const zones = [besideBand(band, 0, [1, -1], [0])];
-  return [{ part: 'wrap', fontPx: smallPx(ring), forms: [[{ ...QUIET, text: ring.zero }]], zones }];
+  const forms = [[{ ...QUIET, text: ring.zero }]];
+  const isWalked = ring.beads.some(({ step, angle }) => step !== undefined && angle > TURN);
+  return (isWalked ? [1] : [1, -1]).map((side) => ({
+    part: 'wrap',
+    fontPx: smallPx(ring),
+    forms,
+    zones: [besideBand(band, 0, NEAR.map((gap) => side * gap), [0, -0.15, 0.15, -0.3, 0.3])],
+    subject: pointAtAngle(band.centre, ring.radius + side * ZERO_GAP_PX, 0),
+  }));
 }

@@ -30,7 +30,7 @@ function drawingOf(config: Config, key: string, { fallbackCount = 0, room = LAPT
     isPerDatacenter: replicasPerDc !== undefined,
   });
 
-  const model = { ring, walk, keyNames: [`hash(${key})`, 'key'], down: replicas.slice(0, fallbackCount), zero: '0°' };
+  const model = { ring, walk, keyNames: [`hash(${key})`, 'key'], down: replicas.slice(0, fallbackCount), zero: 'wraps' };
   const layout = withLabels(layOutBeads(model, { bounds: { x: 0, y: 0, ...room }, fontPx: room.fontPx }));
   const texts = layout.labels.map(({ lines }) => lines[0]?.text);
   return { ring, walk, layout, texts, order: [...replicas, ...fallbacks] };
@@ -89,11 +89,20 @@ it('names all of 20 tokens, at places that no key changes', () => {
   expect(placesFor('stock:lamp')).toEqual(placesFor('cart:alice'));
 });
 
+it('leaves room around a key’s dot among 15 tokens', () => {
+  for (let i = 0; i < 50; i++) {
+    const { beads, centre, radius, keyAngle = Number.NaN, keyRadius } = drawingOf({ tokensPerNode: 3 }, `cart:${i}`).layout;
+    const dot = pointAtAngle(centre, radius, keyAngle);
+    const gaps = beads.map(({ label: { box } }) => distance(centreOf(box), dot) - box.height / 2 - keyRadius);
+    expect(Math.min(...gaps)).toBeGreaterThan(1.5);
+  }
+});
+
 it('magnifies the walk of the default cluster where the key is, and says so', () => {
   const { layout, walk, texts } = drawingOf({}, 'cart:alice');
   expect(layout.keyAngle).toBe(walk.start);
   expect(texts).toEqual(['1st', '2nd', '3rd', 'n1 again', 'n3 again', 'hash(cart:alice)', 'magnified']);
-  expect(drawingOf({}, 'stock:lamp').texts).toContain('0°');
+  expect(drawingOf({}, 'stock:lamp').texts).toContain('wraps');
 });
 
 function randomCase(random: RandomStream) {
