@@ -181,16 +181,23 @@ describe('the ring', () => {
   const litCards = () => all('[data-probed=true]').map((card) => card.getAttribute('data-node'));
 
   it('shows the walk from the pointer or the arrow keys, lights up its cards, and changes nothing', async () => {
-    const lab = await mountLaboratory({ lab: await createLab({ tokensPerNode: 3 }), ui: CART });
+    const lab = await createLab({ tokensPerNode: 3 });
+    await lab.put(CART.selectedKey, 'pen');
+    await mountLaboratory({ lab, ui: CART });
+    const commands = lab.commandLog().length;
+    const values = () => all('[data-replica]').filter((chip) => chip.checkVisibility({ visibilityProperty: true }));
     const own = preferenceListOf(lab.config, CART.selectedKey);
     await expect.poll(() => texts('[data-rank]')).toEqual(own);
 
     await pointAt(215);
     await expect.poll(() => texts('[data-rank]')).toEqual(['n5', 'n4', 'n1']);
     expect(litCards()).toEqual(['n1', 'n4', 'n5']);
+    expect(one('[data-card=n5]').textContent).toContain('1st for this place');
+    expect(values()).toEqual([]);
     await userEvent.hover(one('[data-figure=ring] h2'));
     await expect.poll(litCards).toEqual([]);
     expect(texts('[data-rank]')).toEqual(own);
+    expect(values()).not.toEqual([]);
 
     const slider = page.getByRole('slider', { name: 'Place on the hash ring' });
     slider.element().focus();
@@ -199,7 +206,7 @@ describe('the ring', () => {
     expect(texts('[data-rank]')).toEqual(['n4', 'n1', 'n2']);
     await userEvent.tab();
     await expect.poll(litCards).toEqual([]);
-    expect([useUiStore.getState().selectedKey, lab.commandLog()]).toEqual([CART.selectedKey, []]);
+    expect([useUiStore.getState().selectedKey, lab.commandLog().length]).toEqual([CART.selectedKey, commands]);
   });
 
   it('shows no walk from the pointer in a lesson', async () => {

@@ -49,7 +49,7 @@ export function CardChips({ content, label }: { readonly content: CardContent; r
     <div
       role={rows.flat().some(opens) ? 'group' : 'img'}
       aria-label={label}
-      className="@container/chips flex shrink-0 flex-col gap-[0.2em]"
+      className="@container/chips flex shrink-0 flex-col gap-[0.2em] group-data-probed:invisible"
     >
       {rows.map((row) => (
         <div key={row.map(keyOf).join()} className="flex w-full gap-[0.25em]">

@@ -37,8 +37,10 @@ interface NodeCardProps {
   readonly onMenu?: ((node: NodeId, byKey: boolean) => void) | undefined;
 }
 
+/** While the user explores the hash ring, the cards are about that place, and show nothing of the key on display. */
+const UNLESS_PROBED = 'group-data-probed:invisible';
 const PROBED =
-  'data-[probed=false]:opacity-35 data-[probed=true]:bg-accent-soft data-[probed=true]:ring-[0.2em] data-[probed=true]:ring-accent';
+  'data-[probed=false]:border-line-strong! data-[probed=true]:border-accent! data-[probed=false]:opacity-35 data-[probed=false]:ring-0 data-[probed=true]:bg-accent-soft data-[probed=true]:ring-[0.2em] data-[probed=true]:ring-accent';
 
 export const NodeCard = memo(
   function NodeCard({ content, controls, onMenu }: NodeCardProps) {
@@ -46,6 +48,7 @@ export const NodeCard = memo(
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
     // The node's position among the replicas of the place that the user explores on the hash ring, or -1.
     const probed = useProbe(({ probe }) => probe?.replicas.indexOf(node));
+    const place = useProbe(({ probe }) => probe && (probe.name ?? 'this place'));
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
     // A card's values have a label of their own.
     const hasChips = content.kind === 'card' && content.rows.length > 0;
@@ -79,9 +82,9 @@ export const NodeCard = memo(
         {probed !== undefined && probed >= 0 && kind === 'card' && (
           <span
             aria-hidden
-            className={`absolute -top-[0.9em] right-[2em] rounded-full bg-accent px-[0.5em] font-bold text-accent-ink ${SMALL_TEXT}`}
+            className={`absolute -top-[0.9em] right-[0.5em] max-w-[90%] truncate rounded-full bg-accent px-[0.5em] font-bold text-accent-ink ${SMALL_TEXT}`}
           >
-            {ordinal(probed + 1)}
+            {`${ordinal(probed + 1)} for ${place}`}
           </span>
         )}
         {content.suspicion === 'suspected' && kind === 'card' && <ConfirmationDots {...content} />}
@@ -121,7 +124,7 @@ function Tile({ content }: { readonly content: TileContent }) {
 
   return (
     <>
-      <span className="absolute inset-x-[0.25em] bottom-0 flex h-[0.3em] gap-px empty:hidden">
+      <span className={`absolute inset-x-[0.25em] bottom-0 flex h-[0.3em] gap-px empty:hidden ${UNLESS_PROBED}`}>
         {bars.map(({ id, colour, isHeld }) => (
           <span
             key={id}
@@ -143,7 +146,7 @@ function Tile({ content }: { readonly content: TileContent }) {
         <span
           aria-hidden
           data-tile-words=""
-          className={`flex h-[1.25em] shrink-0 items-center gap-[0.15em] leading-[1.1] font-semibold ${SMALL_TEXT}`}
+          className={`flex h-[1.25em] shrink-0 items-center gap-[0.15em] leading-[1.1] font-semibold ${SMALL_TEXT} ${UNLESS_PROBED}`}
         >
           {words.map(({ text, colour, version }) => (
             <span
@@ -210,7 +213,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
       </div>
       {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
       {emptySlot && (
-        <div className={`${LINE} h-[1.6em] group-data-probed:invisible`}>
+        <div className={`${LINE} h-[1.6em] ${UNLESS_PROBED}`}>
           <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{emptySlot}</span>
         </div>
       )}
@@ -235,7 +238,7 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   return (
     <span aria-hidden title={notesText(notes)} className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
       {notes.map(({ text, tone, part }, i) => (
-        <span key={text} data-part={part} className={NOTE_STYLES[tone]}>
+        <span key={text} data-part={part} className={`${NOTE_STYLES[tone]} ${tone === 'bad' ? '' : UNLESS_PROBED}`}>
           {i > 0 && ' · '}
           {tone === 'hint' && <Mail size="1em" className="mr-[0.25em] inline align-[-0.15em]" />}
           {text}
