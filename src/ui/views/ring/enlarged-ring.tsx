@@ -12,6 +12,7 @@ import { useStableValue } from '../picture/use-stable-value';
 import { PROBE_FOCUS, ProbeSlider } from './probe-slider';
 import { descriptionOf, usePlacement } from './use-placement';
 import { placeOfToken } from './walk/walk';
+import { noteOf, useWalkNote } from './walk-note';
 import { WalkRing } from './walk-ring';
 
 /** More would crowd the ring. */
@@ -25,6 +26,7 @@ const PADDING_EM = { x: 0.6, y: 0.2 };
 export function EnlargedRing({ frame: { stage }, scene, view }: Omit<LayerProps, 'network'>) {
   const model = usePlacement();
   const { ring } = model;
+  const note = useWalkNote(model);
   // A key's place could answer a lesson's question.
   const isLesson = useScreen(({ guide }) => guide !== undefined);
   const named = useStableValue(isLesson ? [] : namedKeys(view, scene.hidesUserText));
@@ -41,6 +43,7 @@ export function EnlargedRing({ frame: { stage }, scene, view }: Omit<LayerProps,
   const names = keys.flatMap(({ name }) => name ?? []);
   const description = [
     ...descriptionOf(model),
+    noteOf(model),
     ...(names.length > 0 ? [`Keys on the ring: ${names.join(', ')}.`] : []),
   ];
 
@@ -56,7 +59,7 @@ export function EnlargedRing({ frame: { stage }, scene, view }: Omit<LayerProps,
       style={{ left: ringArea.x + dx, top: ringArea.y + dy, ...size }}
     >
       <div role="img" aria-label={description.join(' ')}>
-        <WalkRing {...size} {...{ model, keys, fontPx }} onKey={choose} />
+        <WalkRing {...size} {...{ model, keys, fontPx, note }} onKey={choose} />
       </div>
       <ProbeSlider model={model} />
     </div>

@@ -80,7 +80,10 @@ export function usePlacement(): PlacementModel {
       isPerDatacenter: config.replicasPerDc !== undefined,
       canProbe,
       noun: nounOf(config, ring),
-      zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : (ring.tokenRange?.toReversed().join(' | ') ?? 'hash wraps around'),
+      zero:
+        hidden.includes('wrap') || ring.slotOf !== undefined
+          ? undefined
+          : (ring.tokenRange?.toReversed().join(' | ') ?? 'hash wraps around'),
       hasOnlyWalk: hidden.includes('token'),
       showsOwners: !hidden.includes('owners'),
     };

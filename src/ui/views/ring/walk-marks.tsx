@@ -1,7 +1,8 @@
 // Draws a ring of beads, and a key's walk on it: the lens, the arrow, the beads, the key and their labels.
 import type { ReactNode } from 'react';
 import { arcPath } from '../picture/geometry/band-path';
-import { type Point, pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
+import { distance, type Point, pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
+import { CENTRED, estimateWidth, LABEL_FONT_PX, UNTRANSLATED } from '../picture/geometry/text-fit';
 import { LabelMarks } from '../picture/label-marks';
 import { Arrow } from '../picture/picture';
 import { pathThrough } from '../picture/picture-layout';
@@ -45,22 +46,44 @@ export function BeadRing({ layout, hasRanges = false, children }: BeadRingProps)
 
 const RANGE_PX = { margin: 2, gap: 3 };
 
+/** A range names its owner if it is this long, and no key's dot is this near its middle. In units of the font size. */
+const OWNER_EM = { length: 2.5, dot: 1.6 };
+
 /** A range is a rounded strip that begins after the previous bead, and ends around its own. */
-function Ranges({ layout: { model, beads, centre, radius, halfWidth, spacing } }: { readonly layout: WalkLayout }) {
+function Ranges({ layout }: { readonly layout: WalkLayout }) {
+  const { model, beads, centre, radius, halfWidth, spacing, fontPx, drawnAngle } = layout;
   const half = halfWidth + RANGE_PX.margin;
   const clearance = spacing.bead / 2 + (half + RANGE_PX.margin + RANGE_PX.gap) / radius;
+  const ownerPx = Math.max(LABEL_FONT_PX, 0.8 * fontPx);
+  const dots = [...(model.otherKeys ?? []), ...(model.walk ? [model.walk] : [])].map((key) =>
+    pointAtAngle(ORIGIN, radius, drawnAngle(key)),
+  );
 
   return (
-    <g transform={`translate(${centre.x} ${centre.y})`} fill="none" strokeWidth={2 * half} strokeLinecap="round">
-      {beads.map(({ token, node, angle }, i) => {
+    <g transform={`translate(${centre.x} ${centre.y})`} strokeWidth={2 * half} strokeLinecap="round">
+      {beads.map(({ token, node, angle, step }, i) => {
         const previous = (beads.at(i - 1)?.angle ?? 0) - (i === 0 ? TURN : 0);
+        const start = Math.min(previous + clearance, angle);
+        const middle = pointAtAngle(ORIGIN, radius, (previous + angle) / 2);
+        const owner = `${node}’s`;
+        const hasRoom =
+          (angle - start) * radius >= OWNER_EM.length * fontPx &&
+          estimateWidth(owner, ownerPx) <= 2 * half &&
+          dots.every((dot) => distance(dot, middle) >= OWNER_EM.dot * fontPx);
+
         return (
-          <path
-            key={token}
-            data-range={node}
-            d={arcPath(radius, { start: Math.min(previous + clearance, angle), end: angle })}
-            stroke={`color-mix(in srgb, ${model.colourOf?.(node) ?? 'var(--ink-2)'} 28%, var(--stage))`}
-          />
+          <g key={token} data-range={node}>
+            <path
+              d={arcPath(radius, { start, end: angle })}
+              fill="none"
+              stroke={`color-mix(in srgb, ${model.colourOf?.(node) ?? 'var(--ink-2)'} 24%, var(--stage))`}
+            />
+            {hasRoom && step === undefined && (
+              <text {...middle} {...CENTRED} {...UNTRANSLATED} fontSize={ownerPx} fill="var(--ink)">
+                {owner}
+              </text>
+            )}
+          </g>
         );
       })}
     </g>

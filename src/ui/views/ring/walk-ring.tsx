@@ -6,8 +6,9 @@ import { countOf } from '../../../base/text/count-of';
 import { useUiStore } from '../../state/ui-store';
 import type { FigureRoom } from '../common/figure-frame';
 import { endProbe, type Probe, usePointedNode, useProbe } from '../common/pointed-node';
+import { boxStyle } from '../picture/card-text';
 import { arcPath } from '../picture/geometry/band-path';
-import { insetBox } from '../picture/geometry/label-placement';
+import { boxAround, insetBox } from '../picture/geometry/label-placement';
 import { pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
 import { CENTRED } from '../picture/geometry/text-fit';
 import { type PlacementModel, startProbe } from './use-placement';
@@ -24,6 +25,8 @@ const OVERHANG_EM = { x: 0.9, y: 0.4 };
 const TICK_PX = { plain: 3.5, marked: 8 };
 const HALO_PX = 2;
 const MIN_RADIUS_FOR_TEXT_EM = 6.5;
+/** The note's box, and the least radius around it. */
+const NOTE_EM = { font: 0.9, width: 13.5, height: 6.8, leastRadius: 9.5 };
 
 const NO_KEYS: readonly KnownKey[] = [];
 
@@ -32,9 +35,13 @@ interface WalkRingProps extends FigureRoom {
   /** Each gets a dot. */
   readonly keys?: readonly KnownKey[];
   readonly onKey?: (key: string) => void;
+  /** Set for the enlarged ring, which draws each token's range, and has this note in its middle if there is room. */
+  readonly note?: string;
 }
 
-export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }: WalkRingProps) {
+export function WalkRing({ model, keys = NO_KEYS, onKey, note, width, height, fontPx }: WalkRingProps) {
+  const isEnlarged = note !== undefined;
+  const room = useMemo(() => ({ width, height, fontPx, isEnlarged }), [width, height, fontPx, isEnlarged]);
   const { ring, showsOwners, placement, canProbe } = model;
   const selected = useUiStore((ui) => ui.selectedNode);
   const pointedInNetwork = usePointedNode(({ node }) => node);
@@ -47,13 +54,15 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
 
   const atRest = useMemo(() => {
     const otherKeys = keys.filter(({ key }) => key !== model.placement?.key);
-    return drawingOf({ ...model, otherKeys }, { width, height, fontPx });
-  }, [model, keys, width, height, fontPx]);
-  const { layout, ticks, plainTicks } = useMemo(
-    () => (probe === undefined ? atRest : drawingOf(probed(model, probe, keys), { width, height, fontPx })),
-    [atRest, probe, model, keys, width, height, fontPx],
+    return drawingOf({ ...model, otherKeys }, room);
+  }, [model, keys, room]);
+  const { layout, ticks, plainTicks, noteBox } = useMemo(
+    () => (probe === undefined ? atRest : drawingOf(probed(model, probe, keys), room)),
+    [atRest, probe, model, keys, room],
   );
   const { centre, radius, beads, halfWidth } = layout;
+
+  const hasRanges = isEnlarged && showsOwners && beads.length === ring.tokens.length && ring.slotOf === undefined;
 
   // The marks move with the probe, so the pointer is compared with their places at rest.
   const targetOf = ({ clientX, clientY, currentTarget }: MouseEvent) => {
@@ -74,7 +83,7 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
     onKey?.(key.key);
   };
 
-  return (
+  const drawing = (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard chooses a key in the network's title
     <svg
       aria-hidden
@@ -96,10 +105,10 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
           strokeWidth={2 * halfWidth + 2 * HALO_PX}
         />
       )}
-      <BeadRing layout={layout}>
+      <BeadRing {...{ layout, hasRanges }}>
         <path data-part="token" d={plainTicks} stroke="var(--field-line)" />
       </BeadRing>
-      {(placement ?? probe ?? keys[0]) === undefined && radius >= MIN_RADIUS_FOR_TEXT_EM * fontPx && (
+      {(noteBox ?? placement ?? probe ?? keys[0]) === undefined && radius >= MIN_RADIUS_FOR_TEXT_EM * fontPx && (
         <text {...centre} {...CENTRED} fontSize={fontPx} fill="var(--ink-2)">
           {countOf(ring.tokens.length, model.noun)}
         </text>
@@ -114,13 +123,37 @@ export function WalkRing({ model, keys = NO_KEYS, onKey, width, height, fontPx }
       )}
     </svg>
   );
+
+  return (
+    <>
+      {drawing}
+      {noteBox && (
+        <p
+          className="pointer-events-none absolute content-center text-center leading-snug text-ink-2"
+          style={boxStyle(noteBox, NOTE_EM.font * fontPx)}
+        >
+          {note}
+          {hasRanges && probe === undefined && (
+            <span className="mt-[0.4em] block">Each {model.noun} owns the grey arc before it.</span>
+          )}
+        </p>
+      )}
+    </>
+  );
 }
 
-function drawingOf(model: WalkModel, { width, height, fontPx }: FigureRoom) {
+function drawingOf(
+  model: WalkModel,
+  { width, height, fontPx, isEnlarged }: FigureRoom & { readonly isEnlarged: boolean },
+) {
   const bounds = insetBox({ x: 0, y: 0, width, height }, -OVERHANG_EM.x * fontPx, -OVERHANG_EM.y * fontPx);
-  const layout = withLabels(layOutBeads(model, { bounds, fontPx }));
+  const hasNote = isEnlarged && Math.min(width, height) / 2 >= NOTE_EM.leastRadius * fontPx;
+  const beads = layOutBeads(model, { bounds, fontPx, isOutsideTaken: hasNote });
+  const noteBox = hasNote ? boxAround(beads.centre, NOTE_EM.width * fontPx, NOTE_EM.height * fontPx) : undefined;
+
+  const layout = withLabels(beads, noteBox && [noteBox]);
   const ticks = model.hasOnlyWalk ? [] : ticksBeside(model.ring.tokens, layout);
-  return { layout, ticks, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
+  return { layout, ticks, noteBox, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
 }
 
 /** A probe has no coordinator, so no node is cut off from it. */

@@ -93,7 +93,11 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
     return segment === undefined ? [] : { ...message, ...segment };
   });
 
-  const taken = [client, { x: caption.left, y: caption.top, ...CAPTION }, ...messages.flatMap(({ a, b }) => boxesAlong((t) => interpolatePoint(a, b, t)))];
+  const taken = [
+    client,
+    { x: caption.left, y: caption.top, ...CAPTION },
+    ...messages.flatMap(({ a, b }) => boxesAlong((t) => interpolatePoint(a, b, t))),
+  ];
   const layout = withLabels(beads, taken);
 
   const status = request?.outcome === 'running' ? '…' : request && verdictOf(request).text.split(' · ')[0];

@@ -54,9 +54,9 @@ export function RingShares() {
       aria-label="Shares of the ring"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
       tabIndex={0}
-      className="max-h-[24%] shrink-0 items-center gap-4 overflow-auto px-3 pb-1 text-center text-xs -outline-offset-2 [@container(min-width:60rem)]:text-sm [@container(max-height:24rem)]:flex [@container(max-height:24rem)]:pb-0"
+      className="flex max-h-[24%] shrink-0 flex-wrap items-center justify-center-safe gap-x-4 overflow-auto px-3 pb-1 text-center text-xs -outline-offset-2 [@container(min-width:60rem)]:text-sm [@container(max-height:24rem)]:flex-nowrap [@container(max-height:24rem)]:pb-0"
     >
-      <ul className="flex shrink-0 flex-wrap justify-center gap-x-4">
+      <ul className="flex flex-wrap [@container(max-height:24rem)]:shrink-0 justify-center gap-x-4">
         {owners.map(({ node, share, stored, count }) => (
           <li
             key={node}
@@ -77,9 +77,9 @@ export function RingShares() {
           </li>
         ))}
       </ul>
-      <p className="shrink-0 text-ink-2">
+      <p className="text-ink-2 [@container(max-height:24rem)]:shrink-0">
         <span className={UNLESS_SMALL}>
-          {ABOUT[placement]} {hasRacks && RACKS}{' '}
+          <span className={isWalk ? 'sr-only' : ''}>{ABOUT[placement]}</span> {hasRacks && RACKS}{' '}
         </span>
         <span data-controls="">
           <Button look="link" className="min-h-6" onClick={() => openDialog('placement')}>

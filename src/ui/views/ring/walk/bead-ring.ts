@@ -46,7 +46,7 @@ export interface WalkRoom {
   readonly fontPx: number;
   /** Set if the ring is a part of a larger picture. By default, it fills the bounds. */
   readonly circle?: { readonly centre: Point; readonly radius: number };
-  /** Whether that picture needs the room outside the ring for labels of its own. */
+  /** Whether the ordinals stand inside the ring, because it has no room or other labels outside. */
   readonly isOutsideTaken?: boolean;
 }
 
@@ -79,7 +79,7 @@ const MIN_GIVEN_FONT_PX = 4;
 /** The font is chosen for a lens of this many beads, and not for the key's own, so that every key has the same ring. */
 const LENS_BEADS = 17;
 /** In units of the font size. */
-const EM = { bead: 1.85, padding: 0.5, gap: 0.9, key: 0.42, maxRadius: 13 };
+const EM = { bead: 1.85, padding: 0.5, gap: 0.9, key: 0.42, maxRadius: 18 };
 /** The room outside the beads for the lens and the ordinals. A low ring has only `low` above and below. */
 const MARGIN = { xEm: 2.4, yEm: 1.1, yPx: 7, lowPx: 4 };
 const LOW_RING_PX = 150;
@@ -130,7 +130,7 @@ type RingSize = ReturnType<typeof sizeRing>;
 const beadWidth = (name: string, fontPx: number): number =>
   Math.max(EM.bead * fontPx, estimateWidth(name, fontPx) + EM.padding * fontPx);
 
-function sizeRing({ ring, numberOf }: WalkModel, { bounds, circle }: WalkRoom, fontPx: number) {
+function sizeRing({ ring, numberOf }: WalkModel, { bounds, circle, isOutsideTaken }: WalkRoom, fontPx: number) {
   const isLow = bounds.height < LOW_RING_PX;
   const characters = numberOf ? MAX_NAME_CHARACTERS.given : MAX_NAME_CHARACTERS[isLow ? 'low' : 'roomy'];
   const nameOf = (node: NodeId) => truncateMiddle(node, characters);
@@ -138,7 +138,8 @@ function sizeRing({ ring, numberOf }: WalkModel, { bounds, circle }: WalkRoom, f
   const width = beadWidth(nameOf(longest), fontPx);
   const beadHeight = EM.bead * fontPx;
   const across = (bounds.width - width) / 2 - MARGIN.xEm * fontPx;
-  const down = (bounds.height - beadHeight) / 2 - (isLow ? MARGIN.lowPx : MARGIN.yEm * fontPx + MARGIN.yPx);
+  const down =
+    (bounds.height - beadHeight) / 2 - (isLow || isOutsideTaken ? MARGIN.lowPx : MARGIN.yEm * fontPx + MARGIN.yPx);
   const radius = Math.max(0.6 * width, circle?.radius ?? Math.min(across, down, EM.maxRadius * fontPx));
   const centre = circle?.centre ?? centreOf(bounds);
 

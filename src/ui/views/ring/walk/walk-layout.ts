@@ -64,9 +64,15 @@ export function withLabels(ring: RingOfBeads, obstacles: readonly Box[] = []): W
   );
   const key = placeAll(keyLabel(model, band, ring));
   const placeFirst = (labels: readonly Label[], reserved: readonly Box[] = []) =>
-    placeAll(labels.filter((label) => placeLabel(label, labelPlacer(room.bounds, [...taken, ...reserved], band))).slice(0, 1), reserved);
+    placeAll(
+      labels.filter((label) => placeLabel(label, labelPlacer(room.bounds, [...taken, ...reserved], band))).slice(0, 1),
+      reserved,
+    );
   const lens = placeFirst(lensLabels(band, ring));
-  const zero = placeFirst(zeroLabels(band, ring), ordinals.map(({ box }) => insetBox(box, -ring.fontPx, 0)));
+  const zero = placeFirst(
+    zeroLabels(band, ring),
+    ordinals.map(({ box }) => insetBox(box, -ring.fontPx, 0)),
+  );
   const others = placeAll((model.otherKeys ?? []).flatMap((other) => otherKeyLabel(band, ring, other)));
   return { ...ring, labels: [...numbers, ...ordinals, ...notes, ...key, ...lens, ...zero, ...others] };
 }
@@ -195,7 +201,14 @@ function zeroLabels(band: Band, ring: RingOfBeads): Label[] {
     part: 'wrap',
     fontPx: smallPx(ring),
     forms,
-    zones: [besideBand(band, 0, NEAR.map((gap) => side * gap), [0, -0.15, 0.15, -0.3, 0.3])],
+    zones: [
+      besideBand(
+        band,
+        0,
+        NEAR.map((gap) => side * gap),
+        [0, -0.15, 0.15, -0.3, 0.3],
+      ),
+    ],
     subject: pointAtAngle(band.centre, ring.radius + side * ZERO_GAP_PX, 0),
   }));
 }

@@ -30,7 +30,13 @@ function drawingOf(config: Config, key: string, { fallbackCount = 0, room = LAPT
     isPerDatacenter: replicasPerDc !== undefined,
   });
 
-  const model = { ring, walk, keyNames: [`hash(${key})`, 'key'], down: replicas.slice(0, fallbackCount), zero: 'wraps' };
+  const model = {
+    ring,
+    walk,
+    keyNames: [`hash(${key})`, 'key'],
+    down: replicas.slice(0, fallbackCount),
+    zero: 'wraps',
+  };
   const layout = withLabels(layOutBeads(model, { bounds: { x: 0, y: 0, ...room }, fontPx: room.fontPx }));
   const texts = layout.labels.map(({ lines }) => lines[0]?.text);
   return { ring, walk, layout, texts, order: [...replicas, ...fallbacks] };
@@ -91,7 +97,13 @@ it('names all of 20 tokens, at places that no key changes', () => {
 
 it('leaves room around a key’s dot among 15 tokens', () => {
   for (let i = 0; i < 50; i++) {
-    const { beads, centre, radius, keyAngle = Number.NaN, keyRadius } = drawingOf({ tokensPerNode: 3 }, `cart:${i}`).layout;
+    const {
+      beads,
+      centre,
+      radius,
+      keyAngle = Number.NaN,
+      keyRadius,
+    } = drawingOf({ tokensPerNode: 3 }, `cart:${i}`).layout;
     const dot = pointAtAngle(centre, radius, keyAngle);
     const gaps = beads.map(({ label: { box } }) => distance(centreOf(box), dot) - box.height / 2 - keyRadius);
     expect(Math.min(...gaps)).toBeGreaterThan(1.5);
