@@ -121,6 +121,33 @@ describe('the chapter on the ring', () => {
   });
 });
 
+it('a click that was meant for “Show the result” does not leave the result', async () => {
+  await mountLesson('hinted-handoff', 4, { hasMotion: true });
+  await page.getByRole('button', { name: 'Show me', exact: true }).click();
+  const skip = page.getByRole('button', { name: 'Show the result' });
+  await expect.element(skip).toBeVisible();
+  const button = skip.element();
+
+  // The animation ends, and the click lands as soon as the button has become Next.
+  let hasClicked = false;
+  const observer = new MutationObserver(() => {
+    if (button.textContent !== 'Next') return;
+    observer.disconnect();
+    button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
+    hasClicked = true;
+  });
+  observer.observe(button, { subtree: true, characterData: true, childList: true });
+  await skipAnimation();
+  await expect.poll(() => hasClicked).toBe(true);
+  expect(button).not.toHaveAttribute('disabled');
+  await expect.poll(() => button.getAttribute('aria-disabled')).toBeNull();
+  expect(document.querySelector('[data-task=shown]')).toBeVisible();
+  expect(shownLesson()).toMatchObject({ step: 4, phase: 'finished' });
+
+  await page.elementLocator(button).click();
+  await expect.poll(() => document.querySelector('[data-task]')).toBeNull();
+});
+
 // Walks the chapters. Every step has one order on the screen, in the document and for Tab.
 describe('the order of a step', () => {
   const LAPTOP = [1366, 650] as const;
