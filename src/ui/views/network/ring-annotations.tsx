@@ -3,7 +3,7 @@
 import { useContext } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
-import { displayedStep, visibleComparisonRuns } from '../../session/active-lesson';
+import { displayedStep } from '../../session/active-lesson';
 import { shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
@@ -81,7 +81,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
   const context: LabelContext = {
     ...{ frame, scene, network, headings, walkBoxes },
     docks,
-    setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
+    setting: lesson === undefined ? 'laboratory' : 'lesson',
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
     transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, scene, network }) : [],

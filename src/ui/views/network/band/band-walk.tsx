@@ -48,9 +48,7 @@ export function layOutBandWalk(frame: RingFrame, key: ShownKey | undefined): Wal
   const keyRadius = isMarked ? onBand : beads.keyRadius;
 
   const button = hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : [];
-  const summary =
-    mode === 'heat' ? [boxAround(centre, HEAT_SUMMARY_EM.width * fontPx, HEAT_SUMMARY_EM.height * fontPx)] : [];
-  const taken = [...stage.clientSlots, ...button, ...summary, ...(fixed?.slots.values() ?? [stage.network])];
+  const taken = [...stage.clientSlots, ...button, ...(fixed?.slots.values() ?? [stage.network])];
   const { labels } = withLabels(beads, taken);
   return { ...beads, keyRadius, labels: labels.filter(({ box }) => labelPlacer(bounds, [], layout)([box])) };
 }

@@ -9,7 +9,7 @@ it.each([
   const scene = {
     selectedKey: { name: 'cart', replicas: { home: ['n1'], fallbacks: ['n3'] } },
     request: { key, coordinator: 'n2' },
-    parts: new Map([['n4', { standsInFor: 'n1' }]]), // asked in vain
+    parts: new Set(['n4']), // asked in vain
   };
 
   expect(['n1', 'n2', 'n3', 'n4'].map((node) => roleOf(nodeId(node), {} as never, scene as never))).toEqual(roles);

@@ -15,7 +15,7 @@ it('a put’s card shows the sibling that its response returned, and the next on
   const putFromLaptop = async (value: string) => {
     await lab.client('laptop').put('cart', value);
     const others = cardsOf(lab).find(({ name }) => name === 'laptop')?.others;
-    return others && `${others.leadIns[0]} ${chipsText(others.chips)}`;
+    return others && `ok, ${others.leadIn} ${chipsText(others.chips)}`;
   };
 
   await lab.client('phone').put('cart', 'ink');

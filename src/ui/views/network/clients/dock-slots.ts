@@ -54,7 +54,7 @@ export function slotsOf(client: ClientAnnotation, style: DockStyle): readonly Do
   const sentSlots = sent ? [asValue(sent)] : [];
 
   const values = returned ?? others;
-  const outcome = (returned ? returned.leadIns[0] : others?.leadIns.at(-1)) ?? response;
+  const outcome = values?.leadIn ?? response;
   const isInQuorum = quorum !== undefined && values === undefined && (tone === 'running' || response === 'ok');
   const hasOutcome = !isInQuorum || ((isSpelledOut || style.hasTime) && tone === 'ok');
   const button = client.hasConflict ? 'resolve' : tone === 'warn' || tone === 'bad' ? 'why' : undefined;

@@ -10,8 +10,7 @@ import type { RingScene } from '../scene/use-ring-scene';
 export interface KeyLabelContext {
   readonly frame: RingFrame;
   readonly scene: Pick<RingScene, 'selectedKey'>;
-  /** `compared` is a lesson that shows several rings. */
-  readonly setting: 'laboratory' | 'lesson' | 'compared';
+  readonly setting: 'laboratory' | 'lesson';
   /** The keys from which a shortened name must differ. */
   readonly keys: () => Iterable<string>;
 }

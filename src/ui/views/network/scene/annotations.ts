@@ -21,8 +21,8 @@ import { type Chip, chipsText, putChip, quotedChip, responseChips } from './valu
 
 export interface IntroducedValues {
   readonly chips: readonly Chip[];
-  /** The words that can introduce the values, longest first. */
-  readonly leadIns: readonly string[];
+  /** The words that introduce the values. */
+  readonly leadIn: string;
 }
 
 export interface ClientAnnotation {
@@ -195,9 +195,9 @@ function otherValuesOf(write: RequestView, view: ClusterView): ClientAnnotation[
   const { op, key, client, outcome, given = [], startedAt, merged } = write;
   if (op === 'get' || outcome !== 'ok' || client === undefined) return undefined;
 
-  const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
+  const introduce = (siblings: readonly SiblingSummary[], leadIn: string) => ({
     chips: responseChips(view, { key, siblings, merged }),
-    leadIns: [`ok, ${verb}`, verb],
+    leadIn,
   });
 
   if (merged !== undefined) return merged.value === undefined ? undefined : introduce([], 'got');
@@ -277,7 +277,7 @@ function clientAnnotationOf(
     tone,
     isStale,
     response: `${leadIn} ${chipsText(chips)}`,
-    returned: { chips, leadIns: [leadIn, prefix.trim()] },
+    returned: { chips, leadIn },
   };
 }
 
@@ -306,7 +306,7 @@ export function describeClient(client: ClientAnnotation): string {
   const outcome =
     values === undefined
       ? response.replace(/…$/, '')
-      : `${values.leadIns[0]} ${joinWithAnd(values.chips.map(quotedChip))}`;
+      : `${returned ? '' : 'ok, '}${values.leadIn} ${joinWithAnd(values.chips.map(quotedChip))}`;
   const value = written === undefined ? '' : ` ${quotedChip(written)}`;
   const slots = quorum && ` ${quorum.label}: ${joinWithAnd(quorum.nodes) || 'none'} responded.`;
 

@@ -3,21 +3,15 @@ import type { NodeId } from '../../../../base/ids';
 import { answeredInTime } from '../../../../trace/facts/replicas';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 
-export interface Participation {
-  readonly state: 'waiting' | 'acknowledged' | 'timed-out' | 'refused' | 'skipped';
-  readonly standsInFor: NodeId | undefined;
-}
+/** A closed request awaits no replica, even if its coordinator crashed before they responded. */
+export function participantsOf(request: RequestView | undefined): ReadonlySet<NodeId> {
+  if (request === undefined) return new Set();
 
-export function participantsOf(request: RequestView | undefined): ReadonlyMap<NodeId, Participation> {
-  const parts = new Map<NodeId, Participation>();
-  if (request === undefined) return parts;
-  for (const target of request.targets) parts.set(target.node, { state: 'waiting', standsInFor: target.standsInFor });
-  for (const replica of request.replicas)
-    parts.set(replica.node, { state: replica.state, standsInFor: replica.standsInFor });
-  // Once a request is closed, stop showing replicas as awaited, even if the coordinator crashed before they responded.
-  if (request.closedAt !== undefined)
-    for (const [node, { state }] of parts) if (state === 'waiting') parts.delete(node);
-  return parts;
+  const { targets, replicas, closedAt } = request;
+  const isAwaited = (node: NodeId) =>
+    (replicas.findLast((each) => each.node === node)?.state ?? 'waiting') === 'waiting';
+  const nodes = [...targets, ...replicas].map(({ node }) => node);
+  return new Set(closedAt === undefined ? nodes : nodes.filter((node) => !isAwaited(node)));
 }
 
 /** The nodes whose responses decided a request. */

@@ -20,7 +20,7 @@ import { listStoredKeys } from './keys-held';
 import { useShownBeat } from './large-ring';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
-import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
+import { latestQuorums, participantsOf, type Quorum } from './participants';
 import { keyPlacement } from './selected-key';
 import { type ShownKey, type ShownParts, shownPartsOf, withoutHiddenMarks } from './shown-scene';
 import { hasControls, type RingFrame } from './use-ring-frame';
@@ -48,7 +48,8 @@ export interface RingScene {
   readonly request: RequestView | undefined;
   /** The request whose timers are drawn. A lesson step keeps it after it has finished. */
   readonly timed: RequestView | undefined;
-  readonly parts: ReadonlyMap<NodeId, Participation>;
+  /** The nodes that take part in `request`. */
+  readonly parts: ReadonlySet<NodeId>;
   /** The nodes that stand out: those of the beat, or else of the request. */
   readonly active: ReadonlySet<NodeId>;
   /** How a ring change is drawn: as a few named keys, or in a lesson as one arrow per finished transfer. */
@@ -131,7 +132,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     timed,
     parts,
     // Between a lesson's movements, emphasis could give away which node to choose.
-    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
+    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts))),
     transfers:
       view.transfers.size === 0 || (beat?.kind === 'key-handed-off' && step === undefined)
         ? undefined
