@@ -71,7 +71,7 @@ const WIDTH = { least: 150, sideways: 176, usual: 250, most: 380, tile: 156 } as
 const GAP = { rank: 40, mostRank: 130, track: 10, signs: 62, title: 28 } as const;
 const CELL_FRAME = 12;
 /** An object with more fields than `least` may list only some of them. */
-export const FIELD_LINES = { least: 3, most: 6 } as const;
+const FIELD_LINES = { least: 3, most: 6 } as const;
 const MAX_CELLS = 6;
 const CLOCK_LABEL_WIDTH = 50;
 /** Room for the outline of a selected box. */

@@ -48,7 +48,7 @@ export interface PlacedLabel extends LabelLook {
 export const LINE_EM = 1.25;
 const PADDING_EM = { plain: { x: 0.3, y: 0 }, framed: { x: 0.65, y: 0.12 } };
 
-export function labelSize(lines: readonly Line[], fontPx: number, isFramed: boolean): Size {
+function labelSize(lines: readonly Line[], fontPx: number, isFramed: boolean): Size {
   const padding = PADDING_EM[isFramed ? 'framed' : 'plain'];
   const width = Math.max(...lines.map(({ text, em = 1 }) => estimateWidth(text, em * fontPx))) + padding.x * fontPx;
   const height = lines.reduce((sum, { em = 1 }) => sum + em * LINE_EM + padding.y, 0) * fontPx;
