@@ -43,7 +43,7 @@ async function solveRing(page: Page): Promise<string[]> {
   return [...new Set(clockwise.map(({ node }) => node))].slice(0, n);
 }
 
-test('a figure is saved in dark ink on white, also from the dark theme', { tag: '@nightly' }, async ({ page }) => {
+test('a figure is saved in dark ink on white, also from the dark theme', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('/#problem=moved-keys&seed=417');
   await button(page, 'Save the figure').click();

@@ -4,7 +4,6 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { useNarration } from '../../../context/use-narration';
 import { toFileName } from '../../../format/file-name';
 import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from './element-to-svg';
 
@@ -13,12 +12,13 @@ interface SaveImageButtonsProps {
   readonly diagram: string;
   /** Used in the file name and the accessible labels. */
   readonly name: string;
+  /** The headline of a picture of the network. */
+  readonly caption?: string | undefined;
 }
 
 const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
 
-export function SaveImageButtons({ diagram, name }: SaveImageButtonsProps) {
-  const caption = useNarration(({ current }) => current?.text);
+export function SaveImageButtons({ diagram, name, caption }: SaveImageButtonsProps) {
   const save = (format: ImageFormat) => {
     const parts = pictureParts(document, `[data-diagram="${diagram}"]`);
     const headline = diagram === 'ring' ? (caption ?? 'The cluster') : outerHeadline(parts);

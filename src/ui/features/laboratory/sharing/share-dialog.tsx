@@ -12,6 +12,7 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useViewSelector } from '../../../context/lab-context';
+import { useNarration } from '../../../context/use-narration';
 import { clockText } from '../../../format/numbers';
 import { isBuiltInLesson } from '../../../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../../../session/session';
@@ -205,13 +206,18 @@ function PictureButtons() {
   const at = useViewSelector((shown) => shown.at);
   const stage = useUiStore((ui) => ui.stage);
   const key = useUiStore((ui) => (ui.stage === 'versions' ? ui.selectedKey : undefined));
+  const caption = useNarration(({ current }) => current?.text);
   const [isDrawn] = useState(() => document.querySelector(`[data-diagram="${stage}"]`) !== null);
   if (!isDrawn) return <p className="text-ink-2">To save a picture, first open a view that shows one.</p>;
 
   return (
     <p className="flex items-center gap-2">
       <span className="text-ink-2">Picture of {STAGE_NAMES[stage]}</span>
-      <SaveImageButtons diagram={stage} name={`${stage}${key === undefined ? '' : ` of ${key}`} at ${clockText(at)}`} />
+      <SaveImageButtons
+        diagram={stage}
+        caption={caption}
+        name={`${stage}${key === undefined ? '' : ` of ${key}`} at ${clockText(at)}`}
+      />
     </p>
   );
 }
