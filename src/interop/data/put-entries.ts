@@ -17,12 +17,7 @@ export interface PutReport {
 /** High enough to keep every node busy, and low enough that cancelling an import is quick. */
 const CONCURRENCY = 500;
 
-/** The lab time by which an import advances the clock before it checks whether it has ended. */
-const STEP_MS = 250;
-/** The speed of a playing lab while it waits for the next requests. At full speed, it would fill the wait with gossip. */
-const WAITING_SPEED = 0.01;
-
-/** Runs the lab as fast as possible during the import, then restores its speed and play state. */
+/** Runs the lab at maximum speed during the import, then restores its speed and play state. */
 export async function putEntries(
   lab: Lab,
   client: string,
@@ -41,7 +36,7 @@ export async function putEntries(
       onProgress?.(stored + rejected.length);
     }
   };
-  await atFullSpeed(lab, signal, () =>
+  await atFullSpeed(lab, () =>
     Promise.all(Array.from({ length: Math.min(CONCURRENCY, entries.length) }, putRemaining)),
   );
   return { stored, rejected };
@@ -62,25 +57,16 @@ async function putEntry(lab: Lab, writer: LabClient, { key, values }: Entry): Pr
   }
 }
 
-async function atFullSpeed(lab: Lab, signal: AbortSignal | undefined, work: () => Promise<unknown>): Promise<void> {
+async function atFullSpeed(lab: Lab, work: () => Promise<unknown>): Promise<void> {
   const { transport, speed } = lab.status();
   if (transport === 'on-demand') {
     await work();
     return;
   }
-
-  await lab.speed(WAITING_SPEED);
+  await lab.speed('max');
   if (transport === 'paused') await lab.play();
   try {
-    let isDone = false;
-    const done = work().finally(() => {
-      isDone = true;
-    });
-    while (!isDone && signal?.aborted !== true) await lab.runFor(STEP_MS);
-
-    // A cancelled import may wait for a paused node, so the user must be able to pause the lab again.
-    if (!isDone) await lab.speed('max');
-    await done;
+    await work();
   } finally {
     if (transport === 'paused') await lab.pause();
     await lab.speed(speed);

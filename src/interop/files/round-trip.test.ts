@@ -121,7 +121,6 @@ it('an import into a paused lab writes every key, and restores the pause and the
 
   expect(report).toEqual({ stored: 2, rejected: [] });
   expect(lab.status()).toMatchObject({ transport: 'paused', speed: 2 });
-  expect(lab.now()).toBeLessThan(1_000_000);
   await lab.close();
 });
 
