@@ -49,6 +49,8 @@ export interface ValueOptions {
 }
 
 const MAX_PAIR_CHARACTERS = 16;
+/** A value with its key has no version name, and gets that room too. */
+const NAME_CHARACTERS = 4;
 
 /** Returns the versions of a key in a node's replica and in its hints. */
 export function versionsHeld(state: KeyState, node: NodeId) {
@@ -77,7 +79,8 @@ export function cardValues(
 
   const { lines, perLine, characters, naming, namesKey, prefersValues } = options;
   const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
-  const fitsWithKey = (chip: Chip) => withKey(chip).length <= MAX_PAIR_CHARACTERS;
+  const pairRoom = Math.min(MAX_PAIR_CHARACTERS, (characters ?? MAX_PAIR_CHARACTERS) + NAME_CHARACTERS);
+  const fitsWithKey = (chip: Chip) => withKey(chip).length <= pairRoom;
   // An old value does not name its key beside a current one that is too long to do so, nor do siblings that share a line.
   const showsKey =
     namesKey &&

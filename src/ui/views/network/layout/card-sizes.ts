@@ -32,6 +32,8 @@ export interface CardStyle {
 }
 
 const SHAPES = { plain: { maxWidthEm: 15.5, lines: 2 }, wide: { maxWidthEm: 19.5, lines: 3 } } as const;
+/** The last widths to try. The first still has room for a word as a name, and a state such as down. */
+const NARROW_WIDTHS_EM = [8.2, CARD_EM.leastWidth];
 const FONT_STEP = 0.94;
 /** A font that is a tenth smaller costs 0.1, or on a projector this many times as much. */
 const COSTS = { largeType: 12, fewerLines: 0.2, narrowest: 0.9 };
@@ -56,8 +58,11 @@ export function cardSizes({ fontPx: preferred, isLargeType, shape }: CardStyle, 
     { cost: costOf(fontPx), size: sizeOf(fontPx, widthEm, lines, gap) },
     { cost: costOf(fontPx) + COSTS.fewerLines, size: sizeOf(fontPx, widthEm, lines - 1, gap) },
   ]);
-  const narrowest = sizeOf(MIN_FONT_PX, shape === 'wide' ? widthEm : CARD_EM.leastWidth, lines - 1);
-  return [...sizes.sort((a, b) => a.cost - b.cost), { cost: costOf(MIN_FONT_PX) + COSTS.narrowest, size: narrowest }];
+  const narrow = (shape === 'wide' ? [widthEm] : NARROW_WIDTHS_EM).map((em) => ({
+    cost: costOf(MIN_FONT_PX) + COSTS.narrowest,
+    size: sizeOf(MIN_FONT_PX, Math.min(em, widthEm), lines - 1),
+  }));
+  return [...sizes.sort((a, b) => a.cost - b.cost), ...narrow];
 }
 
 const TILE_EM = { height: 1.9, character: 0.62, padding: 1.2, gap: 0.35 };
