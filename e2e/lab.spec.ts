@@ -19,6 +19,8 @@ const inPage = <Result>(page: Page, work: (lab: Lab) => Promise<Result>): Promis
 test('the lab starts five nodes, each with its own worker and database, and serves requests', {
   tag: '@main',
 }, async ({ page, browser }) => {
+  // The welcome card would start the demo's cluster too.
+  await page.addInitScript(() => localStorage.setItem('ringside.choices', '{"promptDismissed":true}'));
   const opened = Date.now();
   await page.goto('/');
   await page.waitForFunction(
