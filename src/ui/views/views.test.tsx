@@ -282,6 +282,12 @@ describe('Storage', () => {
 describe('Traffic', () => {
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 
+  /** Returns texts, because the report of a failure cuts objects short. */
+  async function violations() {
+    const results = await axe.run('[data-stage=traffic]', { resultTypes: ['violations'] });
+    return results.violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
+  }
+
   it('the rate and the workload change running traffic, and untraced requests are aggregated', async () => {
     const lab = await mountLaboratory({
       lab: await createLab({ serviceRate: 50 }),
@@ -317,7 +323,21 @@ describe('Traffic', () => {
 
     await lab.load({ clients: 1, durationMs: 200 });
     await expect.element(view).toMatchTextContent('coordinated omission');
-    expect((await axe.run('[data-stage=traffic]', { resultTypes: ['violations'] })).violations).toEqual([]);
+    expect(await violations()).toEqual([]);
+  });
+
+  it('names a narrow period by the short text that it shows', async () => {
+    const lab = await createLab();
+    await lab.startLoad({ perSecond: 12, durationMs: 10_000 });
+    await lab.runFor(10_000);
+    await lab.startLoad({ perSecond: 16, durationMs: 1300 });
+    await lab.runFor(1300);
+    await lab.startLoad({ perSecond: 20, untilStopped: true });
+    await lab.runFor(1000);
+    await mountLaboratory({ lab, window: [1440, 900], ui: { stage: 'traffic' } });
+
+    await expect.element(page.getByTitle('16 per second')).toHaveAccessibleName(/^16\/s/);
+    expect(await violations()).toEqual([]);
   });
 
   it('marks the detection of a new fault, but not of a partition that was detected before the traffic', async () => {

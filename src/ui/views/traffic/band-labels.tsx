@@ -64,7 +64,6 @@ export function BandLabels({
         type="button"
         data-band={kind}
         aria-pressed={isSelected}
-        aria-label={description}
         title={description}
         onClick={() => onSelect(isSelected ? undefined : period.from)}
         style={{
