@@ -3,17 +3,20 @@ import { parseEDNString } from 'edn-data';
 import { MAX_DEPTH } from '../../base/text/json-text';
 import { rejectData } from '../data/data-file';
 
-/** Matches a string, a comment, a long integer (group 1), or a carriage return or no-break space (group 2). */
-const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(-?\d{16,})(?=$|[\s,\])}])|([\r\u00a0])/g;
+/** Matches a string, a comment, a long integer (group 1), infinity or NaN (2), or a carriage return or no-break space (3). */
+const TOKEN =
+  /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(?:(-?\d{16,})|(##-?Inf|##NaN))(?=$|[\s,\])}])|([\r\u00a0])/g;
 
 /**
  * Returns the top-level values, or undefined if brackets or quotes are unbalanced. Maps become Maps, sets become Sets,
- * nil becomes null, and keywords, symbols and instants become strings.
+ * nil becomes null, and keywords, symbols, instants and `##Inf` become strings.
  */
 export function parseEdn(text: string): readonly unknown[] | undefined {
-  const exact = text.replace(TOKEN, (found, long, space) => {
+  const exact = text.replace(TOKEN, (found, long, symbolic, space) => {
     // The N suffix makes the parser return a BigInt. Otherwise two 64-bit integers could round to the same double.
     if (long !== undefined) return `${long}N`;
+    // The parser would take it for a tag, and consume the next value.
+    if (symbolic !== undefined) return `"${symbolic}"`;
     // The parser ends a comment only at a line feed, and takes a no-break space for a part of a name.
     return space === undefined ? found : '\n';
   });

@@ -58,6 +58,10 @@ it.each([
   expect(textsOf(text)).toEqual(textsOf(STALE));
 });
 
+it.each(['##Inf', '##-Inf', '##NaN'])('%s in an EDN history is one value', (value) => {
+  expect(textsOf(STALE.replaceAll(':value ', `:latency ${value} :value `))).toEqual(textsOf(STALE));
+});
+
 it('an EDN history below a title is rejected, and not taken for a table', () => {
   expect(() => parse(`Results of run 3\n${STALE}`)).toThrow('entry 1 is not a Jepsen operation');
 });
