@@ -171,16 +171,18 @@ test('a link opens in the player, also after a reload, and plays for as long as 
 test('a node that is added during a partition joins the chosen side', { tag: '@nightly' }, async ({ page }) => {
   await openPaused(page);
   await inPage(page, (lab) => lab.partition([['n1', 'n2']]));
-  const add = async (name: string) => {
-    await openAddNode(page);
-    await page.getByLabel('Name', { exact: true }).fill(name);
-    await expect(page.getByLabel('Rack')).toBeHidden();
-    await page.getByLabel('Side of the partition').selectOption('Side A');
-    await button(page, 'Add the node').click();
-  };
+  await openAddNode(page);
+  await expect(page.getByLabel('Rack')).toBeHidden();
+  await page.getByLabel('Side of the partition').selectOption('Side A');
 
-  await add('n2'); // the name is taken, and the node that has it keeps its links
-  await add('n6');
+  const name = page.getByLabel('Name', { exact: true });
+  await name.fill('n2');
+  await name.press('Enter'); // the name is taken, and the node that has it keeps its links
+  await expect(name).toHaveAccessibleDescription(/The name n2 has been used/);
+  await expect(button(page, 'Add the node')).toBeDisabled();
+
+  await name.fill('n6');
+  await button(page, 'Add the node').click();
   await runFor(page, 3000);
   await expect(page.getByRole('img', { name: 'separates n1, n2 and n6 from n3, n4 and n5' })).toBeVisible();
   await expect(ringLink(page, 'n1-n2')).not.toHaveAttribute('data-cut', 'both');
@@ -196,7 +198,7 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await button(client(page), 'Client: phone via n1').click();
   await page.getByRole('menuitemcheckbox', { name: 'laptop' }).click();
   await button(client(page), 'Put').click();
-  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop put D2.*also\s+got D1/, /^phone put D1/]);
+  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop D2 also got D1/, /^phone put D1/]);
 });
 
 test('a link opens the figure that its author kept, from the moment at which they chose it', async ({ page }) => {

@@ -277,7 +277,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await expect(alarm).toContainText('The browser closed the database');
   await expect(alarm.getByRole('button', { name: 'Run as Simulation' })).toBeVisible();
   await putByHand(page, 'k', 'w');
-  await expect(operations(page).last()).toContainText(/put k .*failed.*every node is down/);
+  await expect(operations(page).last()).toContainText(/put k .*failed.*n1 is down: start it/);
   await expect(nodeRow(page, 'n1')).toContainText('crashed: The browser closed the database');
   for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
     await page
