@@ -80,16 +80,18 @@ export function haveEqualFields<Fields extends object>(a: Fields, b: Fields): bo
   return true;
 }
 
+/** Where each collection's last eviction ended. A new iterator would first step over thousands of deleted entries. */
+const evictionCursors = new WeakMap<object, Iterator<unknown>>();
+
 /** Evicts the oldest entries of a set or map until at most `limit` remain. */
-export function dropOldest<K>(
-  collection: { readonly size: number; keys(): Iterable<K>; delete(key: K): boolean },
-  limit: number,
-): void {
-  if (collection.size <= limit) return; // skips creating an iterator, which is slow after many deletions
-  for (const oldest of collection.keys()) {
-    if (collection.size <= limit) return;
-    collection.delete(oldest);
+export function dropOldest(collection: Set<unknown> | Map<unknown, unknown>, limit: number): void {
+  if (collection.size <= limit) {
+    evictionCursors.delete(collection); // an iterator that does not advance keeps each former hash table in memory
+    return;
   }
+
+  const cursor = getOrInsert(evictionCursors, collection, () => collection.keys());
+  while (collection.size > limit) collection.delete(cursor.next().value);
 }
 
 /** Stores an entry as the map's newest, and evicts the oldest ones beyond `limit`. */

@@ -1,10 +1,10 @@
 // Size-limited maps and lists that evict their oldest entry.
+import { dropOldest } from '../../base/collections';
 
 /** Sets an entry, evicting the oldest if the map is full. An existing key keeps its position. */
 export function setBounded<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
-  const { size } = map;
   map.set(key, value);
-  if (size >= limit && map.size > size) map.delete(map.keys().next().value as K);
+  dropOldest(map, limit);
 }
 
 /** Appends a value, evicting the oldest if the list is full. */
