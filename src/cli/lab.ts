@@ -10,7 +10,7 @@ import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
 import { create, replay } from '../lab/node-lab';
 import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
-import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun } from '../lab/runs/run-file';
+import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun, sessionNumberOf } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, stepText } from '../lab/scripts/script';
 import { workOfScript } from '../lab/scripts/script-work';
@@ -128,8 +128,9 @@ const storyLines = ({ at, text, detail }: Pick<Beat, 'at' | 'text' | 'detail'>):
   [text, detail ?? []].flat().map((line) => `${momentText(at).padStart(10)}  ${line}`);
 
 /** Waits until the cluster is idle. Traffic that would never end is stopped first. */
-async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'>): Promise<void> {
-  const endless = [...lab.view('loads').all.values()].filter(
+async function finishPendingWork(lab: Lab): Promise<void> {
+  const loads = mayHaveLoads(lab) ? [...lab.view('loads').all.values()] : [];
+  const endless = loads.filter(
     ({ plan, stoppedAt, endedAt }) => plan.untilStopped && stoppedAt === undefined && endedAt === undefined,
   );
   for (const { plan } of endless) await lab.stopLoad(plan.load);
@@ -228,8 +229,14 @@ function operationText({ outcome, reason, note, siblings, coordinator, replicas,
 const bytesAsHex = (_field: string, value: unknown): unknown =>
   value instanceof Uint8Array ? `0x${Buffer.from(value).toString('hex')}` : value;
 
+/** Avoids the views, because computing them adds over a third to the time of a run. */
+const mayHaveLoads = (lab: Lab): boolean =>
+  sessionNumberOf(lab) > 1 || lab.commandLog().some(({ command }) => command.kind === 'Load');
+
 /** Returns the results of the load generators, in the order in which they started. */
-function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
+function collectLoadResults(lab: Lab): readonly LoadResult[] {
+  if (!mayHaveLoads(lab)) return [];
+
   const loads = lab.view('loads');
   return [...loads.all.keys()].flatMap(
     (load) => computeLoadResult({ loads, traffic: lab.view('traffic') }, load, lab.now()) ?? [],

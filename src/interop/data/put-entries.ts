@@ -25,12 +25,14 @@ export async function putEntries(
   { signal, onProgress }: PutOptions = {},
 ): Promise<PutReport> {
   const writer = lab.client(client);
+  // Each later look at the view would apply the import's own events to it, which takes a third of the time.
+  const known = new Set(lab.view('versions').keys());
   const rejected: (SkippedEntry & { readonly key: string })[] = [];
   let next = 0;
   let stored = 0;
   const putRemaining = async (): Promise<void> => {
     for (let entry = entries[next++]; entry !== undefined && signal?.aborted !== true; entry = entries[next++]) {
-      const reason = await putEntry(lab, writer, entry);
+      const reason = await putEntry(writer, entry, known.has(entry.key));
       if (reason === undefined) stored++;
       else rejected.push({ location: entry.location, key: entry.key, reason });
       onProgress?.(stored + rejected.length);
@@ -43,10 +45,10 @@ export async function putEntries(
 }
 
 /** Returns the reason if the write fails. Reads an existing key first, so that a re-import creates no siblings. */
-async function putEntry(lab: Lab, writer: LabClient, { key, values }: Entry): Promise<string | undefined> {
+async function putEntry(writer: LabClient, { key, values }: Entry, exists: boolean): Promise<string | undefined> {
   const [first, ...others] = values;
   try {
-    if (lab.view('versions').has(key)) await writer.get(key);
+    if (exists) await writer.get(key);
     let result = await writer.put(key, first);
     // Siblings reveal an existing key that the trace does not list. A second put with their context replaces them.
     if (result.outcome === 'ok' && (result.siblings?.length ?? 0) > 1) result = await writer.put(key, first);

@@ -9,13 +9,13 @@ import type { LabEvent } from '../../trace/events/event';
 import { isRoutine } from '../../trace/events/routine';
 import { describeEvent } from '../../trace/text/describe-event';
 import type { Lab, ObservableLab } from '../api/lab-api';
-import { RingLab } from '../facade/ring-lab';
 import { WatchedLab } from '../tabs/watched-lab';
 import { checkJournal } from './command-schema';
 import {
   hasInitialDiskData,
   incompleteJournalError,
   type Run,
+  sessionNumberOf,
   withClientsOwnContext,
   withoutLastCommands,
 } from './run-file';
@@ -77,8 +77,7 @@ async function sessionsOf(lab: ObservableLab): Promise<readonly ReplaySession[]>
   if (lab instanceof WatchedLab)
     throw new LabError('watching', 'This tab is read-only and has no command log: take over to branch.');
   const commands = lab.commandLog();
-  // The view of a run that is still being replayed can be that of an earlier session.
-  const { session } = lab instanceof RingLab ? lab.opened : lab.view('cluster');
+  const session = sessionNumberOf(lab);
   if (session === 1) return [{ session, standing: undefined, disks: [], commands }];
   const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
   const last = sessions?.at(-1);

@@ -220,6 +220,10 @@ export async function captureRun(lab: Lab & Partial<ObservableLab>, name?: strin
   }
 }
 
+/** Prefers `opened`, because the view takes long to compute, and can be an earlier session's during a replay. */
+export const sessionNumberOf = (lab: Lab & { readonly opened?: { readonly session: number } }): number =>
+  (lab.opened ?? lab.view('cluster')).session;
+
 /** Like `captureRun`. REQUIRES: the lab is not playing, or its `pause` has been called. */
 export async function captureStoppedRun(
   lab: Lab & Partial<ObservableLab>,
@@ -227,7 +231,7 @@ export async function captureStoppedRun(
   shown?: RunSelection,
 ): Promise<Run> {
   await lab.runFor(0.001);
-  const sessions = lab.view('cluster').session > 1 ? { sessions: await sessionsOf(lab) } : {};
+  const sessions = sessionNumberOf(lab) > 1 ? { sessions: await sessionsOf(lab) } : {};
   return {
     name,
     settings: lab.config,
