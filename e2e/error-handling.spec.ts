@@ -13,6 +13,7 @@ import {
   openQuiet,
   operations,
   putByHand,
+  ringButton,
   showTab,
   stageView,
 } from './support/lab-page';
@@ -279,11 +280,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await putByHand(page, 'k', 'w');
   await expect(operations(page).last()).toContainText(/put k .*failed.*n1 is down: start it/);
   await expect(nodeRow(page, 'n1')).toContainText('crashed: The browser closed the database');
-  for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
-    await page
-      .getByRole('button', { name: `Restart ${node}` })
-      .last()
-      .click();
+  for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) await ringButton(page, `Restart ${node}`).click();
   await expect(liveNodes(page)).toHaveCount(5);
   await putByHand(page, 'k', 'x');
   await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');

@@ -1,6 +1,6 @@
 // No button of an error page or banner erases the user's cluster, unless it asks first.
 import type { Locator, Page } from '@playwright/test';
-import { inPage, liveNodes, runCommand } from './support/lab-page';
+import { inPage, liveNodes, ringButton, runCommand } from './support/lab-page';
 import { PLANTED, plantException } from './support/planted-exception';
 import { clusterRecord, expect, test } from './support/test';
 
@@ -30,7 +30,7 @@ async function expectCluster(page: Page): Promise<void> {
 }
 
 async function restartNodes(page: Page): Promise<void> {
-  for (let i = 1; i <= NODES; i++) await button(page, `Restart n${i}`).last().click();
+  for (let i = 1; i <= NODES; i++) await ringButton(page, `Restart n${i}`).click();
 }
 
 async function failToStart(page: Page): Promise<Locator> {
@@ -243,7 +243,7 @@ test('a stand-in Simulation leaves an unmigrated cluster to other tabs and to a 
   await runCommand(page, 'New cluster…');
   await expect(page.getByRole('dialog')).toContainText('any cluster saved in this browser, and erases its disks');
   await button(page, 'Cancel').click();
-  await button(page, 'Crash n2').last().click();
+  await ringButton(page, 'Crash n2').click();
   await expect(liveNodes(page)).toHaveCount(4);
 
   expect(await clusterEntries(page)).toEqual([['ringside/demo', OLD_RECORD]]);

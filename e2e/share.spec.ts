@@ -16,9 +16,8 @@ import { expect, test } from './support/test';
  */
 const snapshotView = (page: Page): Promise<string> =>
   page.evaluate(() => {
-    // `keepClear` holds pixel positions, which differ because the run strip takes height from the ring.
     const ring = [...document.querySelectorAll<SVGElement>('[data-ring] svg *')].map((part) =>
-      JSON.stringify({ ...part.dataset, keepClear: undefined }),
+      JSON.stringify({ ...part.dataset }),
     );
     const parts = 'main section, main [role=tabpanel], [data-testid=lab-clock]';
     const texts = [...document.querySelectorAll(parts)].map((part) => part.cloneNode(true) as HTMLElement);

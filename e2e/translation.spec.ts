@@ -12,6 +12,7 @@ import {
   openQuiet,
   operations,
   putByHand,
+  ringButton,
   showTab,
   stageView,
 } from './support/lab-page';
@@ -105,7 +106,7 @@ test('a partition, a conflict and its repair are followed in a translated labora
   await button(page, 'Get').last().click();
   await expectResponse(/get.*2 siblings/);
 
-  await button(page, 'Crash n4').last().click();
+  await ringButton(page, 'Crash n4').click();
   await expect(caption.locator('font').first()).toContainText(/n4.* ~/); // one sentence, translated as a whole
   await expectCurrentTranslation(page);
   await expectProtectedData(page.getByTestId('lab-clock'), /\d/);

@@ -78,6 +78,9 @@ export const ringNode = (page: Page, node: string): Locator => page.locator(`[da
 /** A click on a node's name opens its menu, whereas one on its values shows them whole. */
 export const nodeName = (page: Page, node: string): Locator => ringNode(page, node).getByText(node, { exact: true });
 /** Locates a link on the ring by its name, such as `n1-n2` (nodes in configuration order). */
+/** A button in the picture of the network. The list for screen readers has one of the same name, and appears sooner. */
+export const ringButton = (page: Page, name: string): Locator =>
+  page.locator('[data-ring]').getByRole('button', { name, exact: true });
 export const ringLink = (page: Page, link: string): Locator => page.locator(`[data-ring] [data-link="${link}"]`);
 export const client = (page: Page): Locator => page.getByRole('form', { name: 'Client' });
 export const clientTab = (page: Page, name: string): Locator =>
