@@ -1,7 +1,7 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
 // [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
-// `demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
+// `commands`, `demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -9,6 +9,7 @@ import { execaNode } from 'execa';
 import { STAGES } from '../../src/base/view-names';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
+import { COMMAND_JOBS, measureCommand } from './command-jobs';
 import { measureDemoStart, measureImport } from './job-scenes';
 import { measureLargeRunFor, measureTenThousandNodes, measureThousandNodes } from './large-scenes';
 import { measureBareReplay, measureReopening, measureUndo } from './lecture-scenes';
@@ -90,7 +91,7 @@ async function measureLibraryCalls(checkout: string, args: readonly string[]): P
 
 for (const cwd of Object.values(checkouts)) {
   await execaNode('scripts/build.mjs', ['--if-changed'], { cwd, stdio: 'inherit' });
-  if (wanted.includes('calls') || wanted.includes('replay'))
+  if (['calls', 'replay', 'commands'].some((name) => wanted.includes(name)))
     await execaNode('scripts/prepare.mjs', { cwd, stdio: 'inherit' });
 }
 if (wanted.includes('idle'))
@@ -149,6 +150,13 @@ if (wanted.includes('calls'))
     );
 if (wanted.includes('replay'))
   for (const [name, scene] of Object.entries(REPLAY_SCENES)) await compareVariants(name, variantPerCheckout(scene));
+if (wanted.includes('commands'))
+  for (const job of COMMAND_JOBS)
+    for (const size of [job.size, 10 * job.size])
+      await compareVariants(
+        job.title(size.toLocaleString('en')),
+        variantPerCheckout((checkout) => measureCommand(checkout, job, size)),
+      );
 if (wanted.includes('reopen'))
   await compareVariants('The end of a lecture', { ...variantPerCheckout(measureReopening), Node: measureBareReplay });
 if (wanted.includes('undo')) await compareVariants('An Undo after ten lab minutes', variantPerCheckout(measureUndo));

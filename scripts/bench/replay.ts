@@ -6,12 +6,14 @@ import { execa } from 'execa';
 
 export const OVERNIGHT = resolve('src/integration/fixtures/sessions/overnight.json');
 
-const PRINT_CPU = "data:text/javascript,process.on('exit', () => console.log(JSON.stringify(process.cpuUsage())))";
+const PRINT_USAGE =
+  "data:text/javascript,process.on('exit', () => console.log(JSON.stringify(process.resourceUsage())))";
 
-async function measureNode(...args: readonly string[]) {
-  const { stdout } = await execa(process.execPath, ['--import', PRINT_CPU, ...args], { lines: true });
-  const { user, system } = JSON.parse(stdout.at(-1) ?? '');
-  return { 's of CPU': (user + system) / 1e6 };
+/** Throws unless the process exits with 0. */
+export async function measureNode(...args: readonly string[]) {
+  const { stdout } = await execa(process.execPath, ['--import', PRINT_USAGE, ...args], { lines: true });
+  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stdout.at(-1) ?? '');
+  return { 's of CPU': (userCPUTime + systemCPUTime) / 1e6, 'MiB of memory': maxRSS / 1024 };
 }
 
 const idleCluster = (nodes: number, labSeconds: number) => (checkout: string) =>
