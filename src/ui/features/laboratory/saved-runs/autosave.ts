@@ -46,30 +46,25 @@ export function resumableRun(open: OpenRun): Run {
 
 export const hasOwnCommands = (run: OpenRun): boolean => run.record !== undefined || hasUnsavedCommands(run);
 
-/** The outcome of each run's latest save. Saves run one at a time, because each updates the record of the one before. */
-const saves = new WeakMap<OpenRun['lab'], Promise<Saved>>();
-
-interface Saved {
-  readonly record: AutosaveRecord | undefined;
-  readonly saveError: string | undefined;
-}
+/** The record of each run's latest save. Saves run one at a time, because each updates the record of the one before. */
+const saves = new WeakMap<OpenRun['lab'], Promise<AutosaveRecord | undefined>>();
 
 /** Saves the run if it has commands of its own. It may close as soon as this returns. Never rejects. */
-export function saveNow(open: OpenRun): Promise<Saved> {
-  const previous = saves.get(open.lab) ?? Promise.resolve({ record: open.record, saveError: undefined });
+export function saveNow(open: OpenRun): Promise<AutosaveRecord | undefined> {
+  const previous = saves.get(open.lab) ?? Promise.resolve(open.record);
   if (!open.isAutosaved || !hasOwnCommands(open)) return previous;
   if (isRecordMissing(open) && !hasUnsavedCommands(open)) return previous; // only new work undoes a deletion
 
   const run = resumableRun(open);
   const sketch = buildThumbnail(open.lab);
-  const saving = previous.then(async ({ record }): Promise<Saved> => {
+  const saving = previous.then(async (record) => {
     try {
-      const saved = { record: await autosaveRun(run, sketch, record), saveError: undefined };
-      changeRun(open.id, { ...saved, safeCommands: run.commands.length });
+      const saved = await autosaveRun(run, sketch, record);
+      changeRun(open.id, { record: saved, saveError: undefined, safeCommands: run.commands.length });
       return saved;
     } catch (thrown) {
       changeRun(open.id, { saveError: thrownMessage(thrown) });
-      return { record, saveError: thrownMessage(thrown) };
+      return record;
     }
   });
   saves.set(open.lab, saving);
