@@ -7,9 +7,8 @@ import { CENTRED, UNTRANSLATED } from './geometry/text-fit';
 export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
   return labels.map(({ lines, box, fontPx, frame, subject, part, data }) => {
     const { x, y } = centreOf(box);
-    const heightOf = (count: number) =>
-      lines.slice(0, count).reduce((sum, { em = 1 }) => sum + em * LINE_EM * fontPx, 0);
-    const top = y - heightOf(lines.length) / 2;
+    const lineHeight = LINE_EM * fontPx;
+    const top = y - (lines.length * lineHeight) / 2;
     const edge = subject && linkSegment(box, boxAround(subject, 0, 0), 0)?.a;
 
     return (
@@ -27,15 +26,15 @@ export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[]
             strokeDasharray={frame.isDashed ? '4 3' : undefined}
           />
         )}
-        {lines.map(({ text, isProse, fill = 'var(--ink)', weight = 600, em = 1 }, i) => (
+        {lines.map(({ text, isProse, fill = 'var(--ink)', weight = 600 }, i) => (
           <text
             key={text}
             {...(!isProse && UNTRANSLATED)}
             x={x}
-            y={top + (heightOf(i) + heightOf(i + 1)) / 2}
+            y={top + (i + 0.5) * lineHeight}
             fill={fill}
             fontWeight={weight}
-            fontSize={em * fontPx}
+            fontSize={fontPx}
           >
             {text}
           </text>

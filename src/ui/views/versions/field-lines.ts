@@ -57,7 +57,7 @@ export function fieldLinesOf(
   versions: readonly VersionNode[],
   values: Values,
   room: FieldRoom,
-  markedFieldsOf = (version: VersionNode) => changedFieldsOf(version, values),
+  markedFieldsOf: (version: VersionNode) => readonly string[],
 ): ReadonlyMap<string, FieldLines> {
   const objects = versions.filter((version) => room.lines > 0 && fieldsOf(values.wholeValueOf(version)));
   const paths = chooseFields(objects, values, room.lines);

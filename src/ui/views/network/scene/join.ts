@@ -42,7 +42,7 @@ export function joinSamples(
   keys: readonly MovingKey[],
   hosts: readonly NodeId[],
   selected: string | undefined,
-  isFiller: (key: string) => boolean = () => false,
+  isFiller: (key: string) => boolean,
 ): readonly MovingKey[] {
   const sorted = keys.toSorted((a, b) => hosts.indexOf(a.from) - hosts.indexOf(b.from));
   const own = sorted.filter(({ key }) => !isFiller(key));

@@ -18,12 +18,10 @@ export const boxAround = (centre: Point, width: number, height: number): Box => 
   height,
 });
 
-export const diagramBounds = ({ width, height }: Size, margin = 2): Box => ({
-  x: margin,
-  y: margin,
-  width: width - 2 * margin,
-  height: height - 2 * margin,
-});
+const MARGIN_PX = 2;
+
+export const diagramBounds = ({ width, height }: Size): Box =>
+  insetBox({ x: 0, y: 0, width, height }, MARGIN_PX, MARGIN_PX);
 
 export const insetBox = ({ x, y, width, height }: Box, dx: number, dy: number): Box => ({
   x: x + dx,

@@ -10,8 +10,6 @@ export interface Line {
   readonly isProse?: boolean;
   readonly fill?: string;
   readonly weight?: number;
-  /** Its size relative to the label's font. */
-  readonly em?: number;
 }
 
 export interface Frame {
@@ -50,8 +48,8 @@ const PADDING_EM = { plain: { x: 0.3, y: 0 }, framed: { x: 0.65, y: 0.12 } };
 
 function labelSize(lines: readonly Line[], fontPx: number, isFramed: boolean): Size {
   const padding = PADDING_EM[isFramed ? 'framed' : 'plain'];
-  const width = Math.max(...lines.map(({ text, em = 1 }) => estimateWidth(text, em * fontPx))) + padding.x * fontPx;
-  const height = lines.reduce((sum, { em = 1 }) => sum + em * LINE_EM + padding.y, 0) * fontPx;
+  const width = Math.max(...lines.map(({ text }) => estimateWidth(text, fontPx))) + padding.x * fontPx;
+  const height = lines.length * (LINE_EM + padding.y) * fontPx;
   return { width, height };
 }
 
