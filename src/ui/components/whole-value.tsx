@@ -36,7 +36,6 @@ export function WholeValue({ name, value, children }: WholeValueProps) {
     <div className="min-w-0 text-xs">
       <p
         translate="no"
-        data-whole-value=""
         {...(isLong && { tabIndex: 0 })}
         className="max-h-40 overflow-y-auto font-mono whitespace-pre-wrap wrap-anywhere"
       >

@@ -203,7 +203,7 @@ function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: Sequ
 /** Draws each border between two sides of a partition as a wall. */
 function Walls({ layout: { walls } }: { readonly layout: SequenceLayout }) {
   return walls.map(({ x, top, bottom, isNamed }) => (
-    <g key={x} data-wall="" data-part="sides">
+    <g key={x} data-part="sides">
       <path
         d={`M${x} ${top}V${bottom - (isNamed ? LABEL_HEIGHT : 0)}`}
         strokeWidth="2.5"

@@ -36,7 +36,6 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
   return (
     <section
       aria-label="Clock comparison"
-      data-relation={relation.kind}
       data-part="clock comparison"
       className="rounded-lg border border-line bg-panel px-3 py-2"
     >

@@ -312,7 +312,6 @@ function Holders({
   const more = stored.length + hinted.length - shown.length - shownHints.length;
   return (
     <span
-      data-holders={stored.join(' ')}
       title={describeHolders({ stored, hinted })}
       className="mt-1 flex h-5.5 w-full shrink-0 items-center gap-1 overflow-hidden px-0.5 text-xs"
     >

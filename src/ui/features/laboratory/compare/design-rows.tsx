@@ -110,14 +110,14 @@ function plotsOf(drawn: readonly (Measurement | undefined)[]): readonly (PlotDat
 /** What the clients saw in each region, or else on each side of a partition. */
 function Sides({ design: { partitions = [], datacenters = {} } }: { readonly design: DesignSummary }) {
   const regions = Object.entries(datacenters).map(([dc, totals]) => (
-    <p key={dc} data-region-figures={dc} className="col-span-full px-1 text-xs text-ink-2 @6xl:pl-5">
+    <p key={dc} className="col-span-full px-1 text-xs text-ink-2 @6xl:pl-5">
       {datacenterText(dc, totals)}
     </p>
   ));
   if (regions.length > 1) return regions;
 
   return partitions.slice(0, MAX_PARTITIONS).map(({ fromMs, sides }) => (
-    <p key={fromMs} data-sides="" className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-5">
+    <p key={fromMs} className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-5">
       <b className="font-semibold text-ink">
         {partitions.length > 1 ? `Partition at ${labTimeText(labTime(Math.round(1000 * fromMs)))}` : 'In the partition'}
         :

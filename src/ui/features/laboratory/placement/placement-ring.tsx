@@ -53,7 +53,6 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
         strokeLinecap="round"
       />
       <path
-        data-moved=""
         d={dotsPath(
           keys.filter(({ moved }) => moved),
           MOVED_RADIUS,

@@ -33,9 +33,7 @@ export function SlidePage({ slide, url, runName, headline, number }: SlidePagePr
         </div>
       ) : (
         <div className={FRAME_CLASS}>
-          <p data-slide-headline="" className="shrink-0 pb-[0.5cqw] text-[2.3cqw] leading-tight font-semibold">
-            {headline}
-          </p>
+          <p className="shrink-0 pb-[0.5cqw] text-[2.3cqw] leading-tight font-semibold">{headline}</p>
           <img src={url} alt="" className="min-h-0 w-full flex-1 object-contain" />
           <h2 className="flex min-h-[5cqw] shrink-0 items-center justify-center text-center text-[2cqw] leading-tight text-balance">
             {slide.text}

@@ -43,7 +43,6 @@ export function ClientLayer({ frame, scene, network, clients, docks }: ClientLay
         {target && (
           <rect
             {...insetBox(target, -TARGET_MARGIN_PX, -TARGET_MARGIN_PX)}
-            data-drop-target={drag.target}
             rx={network.fontPx}
             fill="color-mix(in srgb, var(--accent) 12%, transparent)"
             stroke="var(--accent)"

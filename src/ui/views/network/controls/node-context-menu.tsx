@@ -29,7 +29,7 @@ export function NodeContextMenu({ node, anchor, byKey = false, keyName, onClose,
   return (
     <MenuContent {...{ button, side, byKey, onClose }} label={`Actions for ${node}`} align="start">
       {keyName !== undefined && (
-        <div data-node-values="" className="mb-1 max-w-72 space-y-1 border-b border-line px-2 pt-1 pb-2 text-xs">
+        <div className="mb-1 max-w-72 space-y-1 border-b border-line px-2 pt-1 pb-2 text-xs">
           <WholeValues {...{ node, keyName }} />
         </div>
       )}
