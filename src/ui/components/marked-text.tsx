@@ -1,4 +1,4 @@
-// Draws a shortened value or key, and emphasises the parts that distinguish it from the others.
+// Draws a shortened key, and emphasises the parts that distinguish it from the others.
 import type { ShortText } from '../../trace/text/short-value';
 
 export function MarkedText({ short }: { readonly short: ShortText }) {

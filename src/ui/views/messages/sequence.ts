@@ -3,7 +3,6 @@
 import type { LabTime, MessageId, RequestId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import type { ValueSummary } from '../../../trace/events/event';
-import type { ShortText } from '../../../trace/text/short-value';
 
 /** `request` is drawn in the accent colour, `ok` green, `warn` amber and `bad` red. */
 export type Tone = 'request' | 'ok' | 'warn' | 'bad' | 'plain';
@@ -32,13 +31,12 @@ export interface QuotedValue {
   readonly key: string;
   readonly value: ValueSummary;
   readonly name: string | undefined;
-  readonly short: ShortText;
+  readonly text: string;
   /** The index of its version's colour, if the trace has the version. */
   readonly colour: number | undefined;
 }
 
-export const quoteOf = ({ name, short }: QuotedValue): string =>
-  `${name === undefined ? '' : `${name} `}“${short.text}”`;
+export const quoteOf = ({ name, text }: QuotedValue): string => `${name === undefined ? '' : `${name} `}“${text}”`;
 
 interface Part {
   text: string;

@@ -7,7 +7,6 @@ import { shortKey } from '../../../trace/text/short-value';
 import { listedLabel } from '../../../trace/text/version-names';
 import type { FactView, VersionNode } from '../../../trace/views/views';
 import { versionColourIndex } from '../../format/version-colours';
-import { plainText } from '../network/scene/value-chips';
 import { type QuotedValue, quoteOf } from './sequence';
 
 const MAX_KEY_CHARACTERS = 14;
@@ -39,7 +38,7 @@ export class ValueLabels {
       const quoted = () => {
         const version = this.versionOf(key, value, dot);
         const { name, text } = listedLabel(history, version ?? { value });
-        return { key, value, name, short: plainText(text), colour: version && versionColourIndex(version.label) };
+        return { key, value, name, text, colour: version && versionColourIndex(version.label) };
       };
       return getOrInsert(this.quoted, `${value.digest} ${dot && versionId(dot)} ${key}`, quoted);
     });

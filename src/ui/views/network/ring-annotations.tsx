@@ -130,7 +130,7 @@ function dotLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 
 
   return scene.dots.map(({ key, at }) => ({
     fontPx: ringFontPx(frame),
-    forms: [[{ text: keyChip(view, key).short.text, fill: NODE_LOOKS.acting.ink }]],
+    forms: [[{ text: keyChip(view, key).text, fill: NODE_LOOKS.acting.ink }]],
     zones: alongBand(layout, angleOf(ring.placeOf(ring.tokenOf(key)))),
     subject: at,
     frame: NODE_LOOKS.acting.frame,

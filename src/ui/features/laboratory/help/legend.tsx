@@ -7,13 +7,12 @@ import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../.
 import { useTheme } from '../../../views/common/use-theme';
 import type { CardContent, LabelledValue } from '../../../views/network/cards/card-content';
 import { NodeCard } from '../../../views/network/cards/node-card';
-import { plainText } from '../../../views/network/scene/value-chips';
 
 const BOX = { x: 0, y: 0, width: 164, height: 60 };
 
 const sampleValue = (text: string, colour: number, status: LabelledValue['status'], word = ''): LabelledValue => ({
   id: text,
-  short: plainText(text),
+  text,
   colour,
   status,
   word,

@@ -46,7 +46,7 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
         <g data-sample={followed.key}>
           <text y={-46}>
             <tspan {...UNTRANSLATED} fill={JOIN_COLOUR}>
-              {keyChip(view, followed.key).short.text}
+              {keyChip(view, followed.key).text}
             </tspan>{' '}
             {hasStreamed(view) ? 'is on the next' : 'is still on'}
           </text>

@@ -21,7 +21,7 @@ export function CardChips({ content, label }: { readonly content: CardContent; r
     const chip = <HeldValue key={keyOf(value)} value={value} content={content} />;
     if (!opens(value)) return chip;
 
-    const name = value.name ?? value.short.text;
+    const name = value.name ?? value.text;
     return (
       <Popover
         key={keyOf(value)}

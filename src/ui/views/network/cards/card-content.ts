@@ -169,12 +169,12 @@ function nodeText(context: CardContext, node: NodeId, status: NodeStatus, hasVal
 }
 
 function valueText({ view, config, frame, scene, hidden }: CardContext, value: LabelledValue): string {
-  const { id, short, word, stacked } = value;
+  const { id, text, word, stacked } = value;
   const key = frame.stage.shape === 'wide' ? scene.selectedKey?.name : undefined;
   const stamp = key === undefined || id === undefined ? undefined : stampOf(view, config, key, id);
 
   return [
-    id === undefined ? short.text : quotedChip(value),
+    id === undefined ? text : quotedChip(value),
     word,
     stamp && !hidden.includes(stamp.kind === 'timestamp' ? 'timestamp' : 'clock') && stampText(stamp),
     stacked && `and ${stacked} more`,
@@ -329,11 +329,11 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 const REPAIR_WORD_US = 100_000;
 
 /** The width of a chip with its count and its clock, in em. A word gets only the room that the value leaves. */
-function chipEm({ frame }: CardContext, { name, short, stacked }: CardValue, fontPx: number, isSmall: boolean): number {
+function chipEm({ frame }: CardContext, { name, text, stacked }: CardValue, fontPx: number, isSmall: boolean): number {
   const [nameEm, valueEm] = isSmall ? [longValueEm(fontPx), longValueEm(fontPx)] : [smallTextEm(fontPx), 1];
-  const text = (name === undefined ? 0 : nameEm * textEm(`${name} `)) + valueEm * textEm(short.text);
+  const label = (name === undefined ? 0 : nameEm * textEm(`${name} `)) + valueEm * textEm(text);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
-  return text + count + CHIP_FRAME_EM + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
+  return label + count + CHIP_FRAME_EM + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
 }
 
 const fitsInLargeType = (context: CardContext, row: readonly CardValue[], { width, fontPx }: CardSize): boolean =>
@@ -365,10 +365,10 @@ function cardRows(context: CardContext, node: NodeId, room: Room): readonly (rea
   const [only, other] = rows.flat();
   const hasLine = lines > 1 && context.frame.stage.shape === 'plain' && other === undefined;
   if (!hasLine || only === undefined || only.status === 'hint') return rows;
-  if (only.isWhole && only.short.text.length <= characters) return rows;
+  if (only.isWhole && only.text.length <= characters) return rows;
 
   const [longer] = valueRows(context, node, { ...room, characters: Math.floor(WRAPPED.room * characters) }).flat();
-  return longer?.isWhole && longer.short.text.length > characters ? [[{ ...longer, isWrapped: true }]] : rows;
+  return longer?.isWhole && longer.text.length > characters ? [[{ ...longer, isWrapped: true }]] : rows;
 }
 
 /** The values of the selected key that a card with this much room shows. */

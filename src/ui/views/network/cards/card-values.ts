@@ -5,7 +5,7 @@ import { isLoadRequest } from '../../../../base/load-request-ids';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
 import { labelRoom } from '../../../../trace/text/value-label';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
-import { type Chip, neutralChip, onlyName, onlyValue, plainText, versionChip } from '../scene/value-chips';
+import { type Chip, neutralChip, onlyName, onlyValue, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
 
 export interface CardValue extends Chip {
@@ -78,7 +78,7 @@ export function cardValues(
   if (status === 'empty' && hinted.length === 0) return [];
 
   const { lines, perLine, characters, naming, namesKey, prefersValues } = options;
-  const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
+  const withKey = ({ text }: Chip) => `${key} = ${text}`;
   const pairRoom = Math.min(MAX_PAIR_CHARACTERS, (characters ?? MAX_PAIR_CHARACTERS) + NAME_CHARACTERS);
   const fitsWithKey = (chip: Chip) => withKey(chip).length <= pairRoom;
   // An old value does not name its key beside a current one that is too long to do so, nor do siblings that share a line.
@@ -96,7 +96,7 @@ export function cardValues(
     };
     if (naming === 'version') return onlyName(chip);
     if (mayNameKey && showsKey && version.value !== undefined && fitsWithKey(chip))
-      return { ...onlyValue(chip), short: plainText(withKey(chip)) };
+      return { ...onlyValue(chip), text: withKey(chip) };
     return prefersValues && chip.isWhole ? onlyValue(chip) : chip;
   };
 

@@ -1,6 +1,5 @@
 // Draws a value's chip. The message canvas draws the same shape.
 import type { HTMLAttributes } from 'react';
-import { MarkedText } from '../../../components/marked-text';
 import { versionVariables } from '../../../format/version-colours';
 import { LONG_VALUE_TEXT, SMALL_TEXT } from '../../picture/card-text';
 import type { Chip } from '../scene/value-chips';
@@ -23,7 +22,7 @@ export function ValueChip(props: ValueChipProps) {
     <div
       {...rest}
       data-version={chip.version}
-      title={chip.short.text}
+      title={chip.text}
       style={{ ...versionVariables(chip.colour), ...style }}
       className={`flex ${isWrapped ? 'h-[2.5em]' : 'h-[1.6em]'} min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.35em] font-semibold text-(--version) ${chip.isAccented ? 'border-[0.14em] text-accent!' : ''} ${className}`}
     >
@@ -31,7 +30,7 @@ export function ValueChip(props: ValueChipProps) {
         {chip.name !== undefined && (
           <span translate="no" className={`font-normal ${isSmall ? '' : SMALL_TEXT}`}>{`${chip.name} `}</span>
         )}
-        <MarkedText short={chip.short} />
+        <span translate="no">{chip.text}</span>
       </span>
       {children}
     </div>

@@ -122,11 +122,11 @@ function ContextCard({ client, view, box, fontPx }: ContextCardProps) {
         className={`${CLIENT_LINE} ${showsContext ? '' : 'h-auto! min-h-[1.9em] flex-wrap gap-y-[0.15em]'}`}
       >
         {chips.map((chip) => (
-          <span key={`${chip.colour} ${chip.short.text}`} className="contents">
+          <span key={`${chip.colour} ${chip.text}`} className="contents">
             {' '}
             <ValueChip
               chip={chip.isWhole ? onlyValue(chip) : chip}
-              className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'}
+              className={chip.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'}
             />
           </span>
         ))}

@@ -42,7 +42,7 @@ const DROPPED: readonly DockSlot['kind'][] = [
   'value',
   'outcome',
 ];
-const WIDTHS_EM = { icon: 1.65, maxName: 7, cutValue: 5.5, button: 0.9, space: 0.28 };
+const WIDTHS_EM = { icon: 1.65, maxName: 7, cutValue: 5.5, button: 0.9 };
 
 /** Returns everything that the dock of a client with this request would say. */
 export function slotsOf(client: ClientAnnotation, style: DockStyle): readonly DockSlot[] {
@@ -78,7 +78,7 @@ function answersOf({ needed, nodes }: NonNullable<ClientAnnotation['quorum']>, i
   return Array.from({ length: needed }, (_, i) => ({ text: nodes[i] ? `${nodes[i]}✓` : missing, node: nodes[i] }));
 }
 
-const chipEm = ({ name = '', short }: Chip): number => textEm(`${name} ${short.text}`.trim()) + CHIP_FRAME_EM;
+const chipEm = ({ name = '', text }: Chip): number => textEm(`${name} ${text}`.trim()) + CHIP_FRAME_EM;
 
 /** A short value, or a version's name alone, keeps its width. */
 export const mayBeCut = (chip: Chip): boolean => chipEm(chip) > WIDTHS_EM.cutValue;

@@ -50,7 +50,7 @@ function chipsLabel(pen: Pen, chips: readonly Chip[]): FlowLabel {
   const { context, theme, fontPx } = pen;
   const gap = SIZES.padding * fontPx;
   setFont(pen, 1);
-  const widths = chips.map(({ short }) => context.measureText(short.text).width + CHIP_FRAME_EM * fontPx);
+  const widths = chips.map(({ text }) => context.measureText(text).width + CHIP_FRAME_EM * fontPx);
 
   return {
     width: widths.reduce((sum, width) => sum + width + gap, -gap),
@@ -58,7 +58,7 @@ function chipsLabel(pen: Pen, chips: readonly Chip[]): FlowLabel {
     draw({ x, y }, isMarked) {
       setFont(pen, 1);
       let left = x;
-      for (const [i, { short, colour, isAccented }] of chips.entries()) {
+      for (const [i, { text, colour, isAccented }] of chips.entries()) {
         const { ink, soft } = theme.versions[colour ?? -1] ?? {
           ink: isAccented ? theme.accent : theme.ink,
           soft: theme.bg,
@@ -66,7 +66,7 @@ function chipsLabel(pen: Pen, chips: readonly Chip[]): FlowLabel {
         const box = { x: left, y, width: widths[i] ?? 0, height: SIZES.chip * fontPx };
         drawFrame(pen, box, 0.42 * fontPx, soft, isMarked ? theme.ink : ink, (isMarked ? 0.2 : 0.09) * fontPx);
         context.fillStyle = ink;
-        context.fillText(short.text, centreOf(box).x, centreOf(box).y + 0.5);
+        context.fillText(text, centreOf(box).x, centreOf(box).y + 0.5);
         left += box.width + gap;
       }
     },

@@ -72,7 +72,7 @@ describe('the ring during a request', () => {
     const coloursAt = (at: number) => {
       const { view, sprites, client } = shownAt(lab, at);
       const chips = messageFlows(sprites, view, FOLLOWED).flatMap((flow) => flow.chips);
-      return [client?.written, ...chips].map((chip) => `${chip?.short.text} ${chip?.colour}`);
+      return [client?.written, ...chips].map((chip) => `${chip?.text} ${chip?.colour}`);
     };
     expect(coloursAt(timeOf(lab, 'ReplicatePut'))).toEqual(['pen 0', 'pen 0', 'pen 0']);
     expect(coloursAt(timeOf(lab, 'CoordinateWrite'))).toEqual(['ink 1', 'ink 1']);

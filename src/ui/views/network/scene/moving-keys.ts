@@ -32,7 +32,7 @@ export const keyChip = (view: ClusterView, key: string): Chip =>
 
 /** The chip for a key and the others that move with it. */
 export const batchChip = (view: ClusterView, { key, others, isFollowed = false }: MovingKey): Chip => ({
-  ...neutralChip(`${keyChip(view, key).short.text}${others.length === 0 ? '' : ', …'}`),
+  ...neutralChip(`${keyChip(view, key).text}${others.length === 0 ? '' : ', …'}`),
   isAccented: isFollowed,
 });
 

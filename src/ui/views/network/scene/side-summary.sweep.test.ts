@@ -100,7 +100,7 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
   await lab.client('laptop').get(KEY, { via: 'n1' });
   expect(shown(lab).clients).toMatchObject([
-    { written: { name: 'D2', short: { text: 'ink' } }, tone: 'ok' },
+    { written: { name: 'D2', text: 'ink' }, tone: 'ok' },
     { response: 'stale: got pen', tone: 'warn' },
   ]);
   expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([

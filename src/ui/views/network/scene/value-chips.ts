@@ -1,5 +1,4 @@
 import { versionId } from '../../../../trace/events/causality';
-import type { ShortText } from '../../../../trace/text/short-value';
 import { versionLabel } from '../../../../trace/text/version-label';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { versionColourIndex } from '../../../format/version-colours';
@@ -9,8 +8,8 @@ export interface Chip {
   readonly name?: string | undefined;
   /** The version's id, by which pointing at it finds it in the other pictures. */
   readonly version?: string | undefined;
-  readonly short: ShortText;
-  /** Whether `short` is a version's whole value. */
+  readonly text: string;
+  /** Whether `text` is a version's whole value. */
   readonly isWhole?: boolean;
   /** The index of its version's colour. Undefined if it stands for no version, or for several. */
   readonly colour: number | undefined;
@@ -20,13 +19,12 @@ export interface Chip {
 
 const MAX_LISTED_VERSIONS = 2;
 
-export const plainText = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
-export const neutralChip = (text: string): Chip => ({ short: plainText(text), colour: undefined });
+export const neutralChip = (text: string): Chip => ({ text, colour: undefined });
 
 export const onlyValue = <Value extends Chip>(chip: Value): Value => ({ ...chip, name: undefined });
 
 export const onlyName = <Value extends Chip>(chip: Value): Value =>
-  chip.name === undefined ? chip : { ...chip, name: undefined, isWhole: false, short: plainText(chip.name) };
+  chip.name === undefined ? chip : { ...chip, name: undefined, isWhole: false, text: chip.name };
 
 type Version = Parameters<typeof versionLabel>[1];
 
@@ -40,7 +38,7 @@ export function versionChip(view: ClusterView, key: string, version: Version, op
   const beside = options.siblings?.map(({ value }) => value);
   const { name, text, isWhole } = versionLabel(view.versions.get(key), version, beside, options.characters);
   const colour = name === undefined ? undefined : versionColourIndex(name);
-  return { name, version: version.dot && versionId(version.dot), isWhole, short: plainText(text), colour };
+  return { name, version: version.dot && versionId(version.dot), isWhole, text, colour };
 }
 
 /** Returns a chip for each of one or two siblings, or one that counts them. */
@@ -66,14 +64,14 @@ export function putChip(view: ClusterView, put: RequestView, characters?: number
   const version = [...(key?.versions.values() ?? [])].findLast(({ request }) => request === put.request);
   if (version !== undefined) return versionChip(view, put.key, version, { characters });
 
-  const { short } = versionChip(view, put.key, { value: put.value }, { characters });
+  const { text } = versionChip(view, put.key, { value: put.value }, { characters });
   const unstored = [...view.requests.recent.values()].filter(
     (other) => other.key === put.key && other.op !== 'get' && other.outcome === 'running' && other.minted === undefined,
   );
   const place = unstored.findIndex(({ request }) => request === put.request);
-  return { short, colour: place < 0 ? undefined : versionColourIndex(`D${(key?.seen ?? 0) + place + 1}`) };
+  return { text, colour: place < 0 ? undefined : versionColourIndex(`D${(key?.seen ?? 0) + place + 1}`) };
 }
 
-export const chipsText = (chips: readonly Chip[]): string => chips.map(({ short }) => short.text).join(' | ');
+export const chipsText = (chips: readonly Chip[]): string => chips.map(({ text }) => text).join(' | ');
 
-export const quotedChip = ({ name, short }: Chip): string => `${name === undefined ? '' : `${name} `}“${short.text}”`;
+export const quotedChip = ({ name, text }: Chip): string => `${name === undefined ? '' : `${name} `}“${text}”`;
