@@ -155,6 +155,9 @@ test('a link opens in the player, also after a reload, and plays for as long as 
   await expect(length).toBeVisible();
   await recipient.reload();
   const seconds = Number((await length.textContent())?.match(/\d+/));
+  const crash = recipient.locator('[data-card=n1]').getByTitle('Crash n1');
+  await expect(crash).toBeDisabled();
+  await expect(crash).toBeHidden(); // the recipient cannot use it
 
   const startedMs = Date.now();
   await button(recipient, 'Play').click();

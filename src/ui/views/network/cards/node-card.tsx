@@ -207,7 +207,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
           </button>
         )}
         <Notes notes={heading} />
-        <span className="-mr-[0.25em] -ml-[0.45em] flex shrink-0 items-center">
+        <span data-controls="" className="-mr-[0.25em] -ml-[0.45em] flex! shrink-0 items-center">
           {controls !== 'none' && <PowerButton node={node} isLive={content.state === 'live'} />}
         </span>
       </div>
@@ -248,7 +248,7 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   );
 }
 
-const BUTTON = 'size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
+const BUTTON = 'grid size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
 const QUIET = 'text-ink-2 not-disabled:hover:bg-line not-disabled:hover:text-ink';
 
 function PowerButton({ node, isLive }: { readonly node: NodeId; readonly isLive: boolean }) {
@@ -261,11 +261,10 @@ function PowerButton({ node, isLive }: { readonly node: NodeId; readonly isLive:
   return (
     <button
       type="button"
-      data-controls=""
       aria-label={label}
       title={label}
       disabled={!canAct}
-      className={`grid! ${BUTTON} ${isLive ? QUIET : 'scale-90 bg-accent text-accent-ink'}`}
+      className={`${BUTTON} ${isLive ? QUIET : 'scale-90 bg-accent text-accent-ink'}`}
       onClick={ignoreDoubleClick(() => void toggleNode(node))}
     >
       <PowerIcon aria-hidden size="1em" />
