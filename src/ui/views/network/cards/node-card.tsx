@@ -177,6 +177,8 @@ function Tile({ content }: { readonly content: TileContent }) {
 }
 
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
+/** On a small card, the padding keeps the centres of the buttons over 12 px from the value below (WCAG 2.5.8). */
+const HEADING = 'h-[1.95em] pb-[max(0px,25px-1.95em)]';
 
 function Card({ content, controls, onMenu }: NodeCardProps & { readonly content: CardContent }) {
   const { node, heading, rows, load, below, emptySlot } = content;
@@ -189,7 +191,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
 
   return (
     <>
-      <div className={`${LINE} h-[1.95em]`}>
+      <div className={`${LINE} ${HEADING}`}>
         {controls === 'none' ? (
           <span {...name} aria-hidden>
             {node}
@@ -207,7 +209,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
           </button>
         )}
         <Notes notes={heading} />
-        <span data-controls="" className="-mr-[0.25em] -ml-[0.45em] flex! shrink-0 items-center">
+        <span data-controls="" className="relative -mr-[0.25em] -ml-[0.45em] flex! shrink-0 items-center">
           {controls !== 'none' && <PowerButton node={node} isLive={content.state === 'live'} />}
         </span>
       </div>
