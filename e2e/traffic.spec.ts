@@ -28,7 +28,7 @@ test.describe('on a first visit', () => {
     }
 
     await press(page, 'Partition');
-    await page.getByRole('dialog').getByText('n2', { exact: true }).click(); // leaves n1 alone on its side
+    await page.getByRole('dialog').getByText('n1', { exact: true }).click(); // n3 is selected, so the dialog proposes it
     await press(page, 'Create partition');
     await expect(headline(page)).toContainText('During the partition');
     await press(page, /^heal \d/);
