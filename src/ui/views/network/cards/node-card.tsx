@@ -179,6 +179,8 @@ function Tile({ content }: { readonly content: TileContent }) {
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 /** On a small card, the padding keeps the centres of the buttons over 12 px from the value below (WCAG 2.5.8). */
 const HEADING = 'h-[1.95em] pb-[max(0px,25px-1.95em)]';
+/** The name's button includes the gap after it, so that its minimum width takes little room from the notes. */
+const NAME_TARGET = '-mr-[0.39em] min-h-6! min-w-6! pr-[0.39em]';
 
 function Card({ content, controls, onMenu }: NodeCardProps & { readonly content: CardContent }) {
   const { node, heading, rows, load, below, emptySlot } = content;
@@ -202,7 +204,7 @@ function Card({ content, controls, onMenu }: NodeCardProps & { readonly content:
             type="button"
             aria-haspopup="menu"
             aria-label={`More actions for ${node}`}
-            className={`${name.className} min-h-6! min-w-6! rounded-sm text-left underline-offset-2 hover:underline`}
+            className={`${name.className} ${NAME_TARGET} rounded-sm text-left underline-offset-2 hover:underline`}
             onClick={({ detail }) => onMenu?.(node, detail === 0)}
           >
             {node}
