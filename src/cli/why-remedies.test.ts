@@ -52,6 +52,7 @@ test.for<Case>([
   ['forwarded-twice', 'r3', /survived a delete.*retry duplicated/],
   ['read-discards', 'r3', /“tea” was discarded.*had not seen.*Keep siblings/],
   ['early-wipe-counter', 'r2', /[Rr]epair n2/],
+  ['two-deletes', 'r1', /The delete r2 had not seen the delete r1/],
 ])('%s, %s', (each) => expectAnswer(...each));
 
 test.for<Case>([

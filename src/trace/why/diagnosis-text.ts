@@ -181,8 +181,12 @@ function concurrencyText({ write, other, base, loser }: Diagnosis<'concurrent-wr
   if (base?.digest !== undefined && write.client !== other.client)
     return `Both clients changed ${base.text} without seeing each other’s write${when}${effect}`;
 
+  const areDeletes = write.version.digest === undefined && other.version.digest === undefined;
+  const unseen = areDeletes
+    ? `the delete ${write.request} had not seen the delete ${other.request}`
+    : `${operationText(write.version)} had not seen ${writeText(other.version)}`;
   const emptyRead = write.hadReadNothing ? ' (its client’s last read had found no value)' : '';
-  return `${operationText(write.version)} had not seen ${writeText(other.version)}${emptyRead}${when}${effect || ', so both are kept'}`;
+  return `${unseen}${emptyRead}${when}${effect || ', so both are kept'}`;
 }
 
 /** Says how the nodes lost their copies: "in a disk wipe". */
