@@ -39,7 +39,7 @@ const hasRejected = (node: NodeId, cause: string, m: Moment) =>
 
 const hasRingChange = (m: Moment) => m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length > 0;
 
-function hadSeen(write: Write, other: Write['version'], m: Moment): boolean | undefined {
+export function hadSeen(write: Write, other: Write['version'], m: Moment): boolean | undefined {
   const [own, seen] = [m.version(write.version), m.version(other)];
   return own && seen && hasSeen(own.created.context, seen.created.dot);
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../base/ids';
 import type { Answer, Lag, Load, RequestSummary, Write } from '../../../trace/why/answer';
 import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
-import { diagnosisClaims, wasRepeated } from './diagnosis-checks';
+import { diagnosisClaims, hadSeen, wasRepeated } from './diagnosis-checks';
 import { contactClaims } from './hindrance-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
@@ -106,6 +106,7 @@ function writeClaims(write: Write, m: Moment): Claims {
 
   return {
     isThatWrite: created.request === write.request && created.node === write.coordinator && created.at === write.at,
+    hadSeenItsBase: write.base === undefined || hadSeen(write, write.base, m),
     neededThatQuorum: quorum === undefined || isQuorumRight(quorum, own),
     failedForThatReason:
       reported === undefined ||
