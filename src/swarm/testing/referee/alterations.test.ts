@@ -29,6 +29,7 @@ const VAGUER = [
   'traffic-failover.isOnlyOther',
   'traffic-period.before.perSecond',
   'why.slow-link.at',
+  'why.writes.base',
   'why.writes.omitsAncestor',
   'write-lost.isKeyNamed',
   'write-replaces.isOutdated',
@@ -59,20 +60,24 @@ const ALSO_TRUE = [
 const canBeChecked = ({ statement, moment }: Utterance) => !('period' in statement && isUntraced(moment));
 
 /** The seeds are fixed, because a new one may bring another sentence that happens to stay true. */
-function expectRejections(seeds: number, perField: number, leastTrials: number): void {
+function expectRejections(seeds: number, perField: number, leastTrials: number) {
   const utterances = Array.from({ length: seeds }, (_, i) => hearPlan(generateStoryPlan(i + 1)).utterances).flat();
   const trials = tryAlterations(utterances.filter(canBeChecked), perField);
   const isListed = (field: string) => VAGUER.includes(field) || ALSO_TRUE.includes(field);
 
   expect(trials.filter(({ field, isAccepted }) => isAccepted && !isListed(field))).toEqual([]);
   expect(trials.filter(({ isAccepted }) => !isAccepted).length).toBeGreaterThan(leastTrials);
+  return trials;
 }
 
-it('rejects a statement with one altered field, in a sample', () => expectRejections(8, 4, 500), 120_000);
+it('rejects a statement with one altered field, in a sample', () => void expectRejections(8, 4, 500), 120_000);
 
-it('rejects a statement with one altered field', { tags: 'nightly', timeout: 600_000 }, () =>
-  expectRejections(80, 12, 4000),
-);
+it('rejects a statement with one altered field', { tags: 'nightly', timeout: 600_000 }, () => {
+  const trials = expectRejections(80, 12, 4000);
+
+  // An older version is a true base too, but one that the write had not seen is not.
+  expect(trials).toContainEqual(expect.objectContaining({ field: 'why.writes.base', isAccepted: false }));
+});
 
 const NODE_PROBLEMS = ['replicas-down', 'partition', 'false-suspicion', 'lost-messages', 'slow-replicas'] as const;
 
