@@ -1,6 +1,6 @@
 // Statements about ring changes: the request, the keys on their way, and one total at the end.
 import type { NodeId } from '../../../base/ids';
-import type { RingChange } from '../../events/event';
+import { LAB, type RingChange } from '../../events/event';
 import type { RingWaitCause } from '../../facts/ring-wait';
 import { ringChangeText, ringWaitCauseText } from '../../text/ring-text';
 import { countText, percentText, shareText } from '../../text/units';
@@ -23,7 +23,7 @@ export const RING_WORDINGS = {
     `${node} proposes to remove ${leaving} from the ring.`,
   'ring-change-begun': changeBegunText,
   'ring-change-rejected': ({ node, reported }: Reported) =>
-    `${node} rejects the ring change: ${shortReason(reported)}.`,
+    `${node === LAB ? 'The ring cannot change' : `${node} rejects the ring change`}: ${shortReason(reported)}.`,
 
   /** `change` is set if other changes are queued behind it. */
   'ring-change-waits': ({ node, reported, change }: Reported & { change: RingChange | undefined }) => {
