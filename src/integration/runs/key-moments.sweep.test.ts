@@ -162,7 +162,8 @@ it.each(['ap', 'cp'] as const)(
   'in a random %s run, a request has one to three moments, and those that were shown live stay',
   { tags: 'long' },
   async (consistency) => {
-    for (const seed of sweep({ whole: 16, sample: 1 })) {
+    // With the fixed seed, a forwarded routine write is stored, and then times out.
+    for (const seed of [...sweep({ whole: 16, sample: 1 }), 8_600_005]) {
       const lab = await create({ consistency }, { seed });
       await playRandomHistory(lab, seed, PRESETS[seed % 2 === 0 ? 'faults' : 'concurrent']);
       const { recent } = lab.view('requests');
@@ -204,3 +205,14 @@ it.each(['ap', 'cp'] as const)(
     }
   },
 );
+
+it('a ring change while every node is down is rejected in the name of no node', async () => {
+  const lab = await create({ nodes: 4 });
+  for (const node of lab.view('nodes').keys()) await lab.kill(node);
+  await lab.removeNode('n4');
+  await lab.runFor(100);
+
+  const texts = beatsOf(lab.events()).map(({ text }) => text);
+  expect(texts).toContain('The ring cannot change: every member is down or paused.');
+  await lab.close();
+});

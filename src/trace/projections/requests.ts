@@ -205,7 +205,7 @@ const isFromAbandonedCoordinator = ({ coordinator, via }: RequestView, { kind, n
 function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
   switch (event.kind) {
     case 'VersionMinted':
-      return { ...view, minted: event.dot };
+      return { ...view, minted: event.dot, mintedAt: view.mintedAt ?? event.at };
     case 'RequestForwarded':
       return { ...view, handedTo: event.to };
     case 'CoordinatorSilent':

@@ -129,14 +129,15 @@ class Chooser {
   private isStillSending(request: RequestId, steps: readonly Beat[], next: Beat | undefined): boolean {
     const isForwarded = steps.some(isForwarding);
     const hasLeft = steps.some((step) => isOneOf(DEPARTURES, step) || (isForwarded && isOneOf(FAILED_FORWARDS, step)));
-    if (next === undefined) {
-      const { op, outcome, minted } = this.requests.get(request) ?? {};
-      return !hasLeft && op !== 'get' && outcome === 'running' && minted === undefined;
-    }
+    const { op, outcome, mintedAt } = this.requests.get(request) ?? {};
+    if (next === undefined) return !hasLeft && op !== 'get' && outcome === 'running' && mintedAt === undefined;
 
     if (next.request !== request || next.topic !== 'request' || isOutcome(next)) return false;
     if (next.at === steps.at(-1)?.at) return true;
-    return !hasLeft && (isForwarded || isOneOf(['write-replaces', 'write-stored'], next));
+
+    // A write that began as routine has no step for its storing, but got its caption then.
+    const seeksCoordinator = isForwarded && (mintedAt === undefined || mintedAt >= next.at);
+    return !hasLeft && (seeksCoordinator || isOneOf(['write-replaces', 'write-stored'], next));
   }
 
   private tellOutcome(outcome: Beat, steps: readonly Beat[]): KeyMoment {

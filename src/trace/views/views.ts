@@ -204,6 +204,8 @@ export interface RequestView {
   readonly context: Clock;
   /** The dot of the version that this write created. If two coordinators each created one, this is the later dot. */
   readonly minted: Dot | undefined;
+  /** When the first of them created its version. */
+  readonly mintedAt?: LabTime;
   /** Under last-write-wins, the concurrent version that caused this write to be discarded. */
   readonly overruledBy: TimedDot | undefined;
   /** Set if `overruledBy` simply replaced this write, so that it is not lost (facts/overwrite.ts). */
