@@ -5,10 +5,10 @@ import { setNewest } from './collections';
 
 const LIMIT = 4;
 
-it('setNewest keeps the newest entries, also between deletions and after the map was cleared', () => {
+it('setNewest keeps the newest entries, also between deletions and after the map was cleared', async () => {
   const step = fc.record({ action: fc.constantFrom('set', 'set', 'set', 'set', 'delete', 'clear'), key: fc.nat(9) });
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { size: 'large' }), (steps) => {
       const map = new Map<number, true>();
       let expected: number[] = [];
