@@ -58,6 +58,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['no-context', 'r3', /“updated” had no context.*\| Read first.*returns “updated”/, /^(?!.*dropped)/],
   ['cp-conflict', 'r3', /after the client’s read.*\| Read again.*succeeds/],
   ['missed-write', 'r3', /need not overlap.*\| Repair n\d.*R=2 and W=2/],
+  ['empty-fallback', 'r2', /counted the fallback n2, which did not have the write\. The quorums need not overlap/],
   ['union-merge', 'r4', /built-in merge.*compares both sides with their ancestor/],
   ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/],
   ['each-quorum', 'r2', /W=local_quorum/],

@@ -67,6 +67,18 @@ function afterLags({ lags, rules }: Answer, text: string): string {
   return [...[...groups.values()].map((group) => lagText(group, rules)), text].join(' ');
 }
 
+function smallQuorumsText({ r, w }: Diagnosis<'small-quorums'>, answer: Answer): string {
+  const sizes = `The quorums need not overlap: R + W ≤ N (${r} + ${w} ≤ ${answer.rules.n})`;
+  const nodes = answer.allowedBy.flatMap((gap) =>
+    gap.kind === 'fallback-counted' && gap.towards === 'read' ? gap.nodes : [],
+  );
+  if (nodes.length === 0) return afterLags(answer, sizes);
+
+  return afterLags(answer, `The read counted ${fallbacksText(nodes)}, which did not have the write. ${sizes}`);
+}
+
+const fallbacksText = (nodes: Nodes): string => `the ${agree(nodes, 'fallback', 'fallbacks')} ${joinWithAnd(nodes)}`;
+
 function wrongClockText({ winner, loser, node, ms }: Diagnosis<'wrong-clock'>, { at }: Answer): string {
   const choice = `${skewText({ node, ms })}, so last-write-wins chose ${writeText(winner.version)}, the earlier write`;
   if (!(ms > 0 ? winner : loser).stamp?.isCorrected) return choice;
@@ -239,13 +251,9 @@ const TEXTS: DiagnosisTable<Answer, string> = {
   'duplicate-write': ({ write }) => `A retry duplicated ${operationText(write.version)}`,
   'merge-kept-removal': ({ functionName, items }) => `${mergeName(functionName)} kept the removed ${itemsText(items)}`,
 
-  'small-quorums': ({ r, w }, answer) =>
-    afterLags(answer, `The quorums need not overlap: R + W ≤ N (${r} + ${w} ≤ ${answer.rules.n})`),
+  'small-quorums': smallQuorumsText,
   'fallback-counted': ({ nodes, towards }, answer) =>
-    afterLags(
-      answer,
-      `The ${towards} counted the ${agree(nodes, 'fallback', 'fallbacks')} ${joinWithAnd(nodes)}, so the quorums did not overlap`,
-    ),
+    afterLags(answer, `The ${towards} counted ${fallbacksText(nodes)}, so the quorums did not overlap`),
   'local-quorums': ({ writtenIn, readIn }, answer) =>
     afterLags(answer, `The write’s local quorum in ${writtenIn} and the read’s in ${readIn} share no replica`),
   'unfinished-write': ({ write }) =>
