@@ -82,10 +82,16 @@ function detailed(brief: string, detail: string, advice = ''): Wording {
 
 const TEXTS = {
   // Why a request failed. A text starts with "unavailable" or "conflict" exactly when its code does.
-  unavailable: (needed: number, among: Names | null, reached: Names) => ({
-    ...tooFewReached(among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`, reached),
-    clause: `it needed ${needed} ${needed === 1 ? 'replica' : 'replicas'}, and ${seemedUpText(reached)} seemed up`,
-  }),
+  unavailable: (needed: number, among: Names | null, reached: Names) => {
+    // The arguments describe the old ring. If that has a quorum, the new ring lacks one.
+    const hasOldQuorum = reached.filter((node) => among?.includes(node)).length >= needed;
+    if (hasOldQuorum) return unavailable('the ring is changing, and too few of the new replicas seemed up');
+
+    return {
+      ...tooFewReached(among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`, reached),
+      clause: `it needed ${needed} ${needed === 1 ? 'replica' : 'replicas'}, and ${seemedUpText(reached)} seemed up`,
+    };
+  },
   'unavailable-majority': (needed: number, among: Names, reached: Names) => {
     const wording = tooFewReached(`${needed} of ${among.join(' ')}`, reached);
     // During a ring change, a node that responded may belong only to the other ring.

@@ -59,6 +59,8 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['cp-conflict', 'r3', /after the client’s read.*\| Read again.*succeeds/],
   ['missed-write', 'r3', /need not overlap.*\| Repair n\d.*R=2 and W=2/],
   ['empty-fallback', 'r2', /counted the fallback n2, which did not have the write\. The quorums need not overlap/],
+  ['new-owner-down', 'r1', /moving the key to n5, which was down.*old and the new replicas.*Restart n5.*succeeds/],
+  ['new-owner-down', 'r3', /too few of the new replicas seemed up.*moving the key to n5.*Restart n5/],
   ['union-merge', 'r4', /built-in merge.*compares both sides with their ancestor/],
   ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/],
   ['each-quorum', 'r2', /W=local_quorum/],

@@ -115,6 +115,7 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
           lowerToMajority(q),
           setting(q, 'peerToPeer', 'let any replica coordinate'),
         ],
+  'new-owner-down': (_, q) => [restart(q), lowerToMajority(q)],
   'entry-down': (_, q) => [otherNode(q), restartEntry(q)],
   'coordinator-lost': (_, q) => [
     [...retryElsewhere(q), ...retry(q, 2 * q.run.settings.suspectAfterMs, 'the failure is detected')],

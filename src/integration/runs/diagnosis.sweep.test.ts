@@ -69,6 +69,7 @@ it.each<[string, DiagnosisKind]>([
   ['hint-resurrects', 'early-purge'],
   ['just-healed', 'false-suspicion'],
   ['local-majorities', 'local-quorums'],
+  ['new-owner-down', 'new-owner-down'],
   ['plain-clocks', 'plain-clocks'],
   ['removed-nodes', 'all-copies-lost'],
   ['stopped-holder', 'copy-lost'],
@@ -116,6 +117,7 @@ it('the referee rejects every kind of diagnosis for a healthy read', async () =>
   const wrong: { [Kind in DiagnosisKind]: Omit<Diagnosis<Kind>, 'kind'> } = {
     'entry-down': { nodes, others: [] },
     'replicas-down': { nodes },
+    'new-owner-down': { nodes },
     'coordinator-lost': { nodes },
     partition: { nodes },
     'disk-full': { nodes },

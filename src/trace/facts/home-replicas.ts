@@ -14,6 +14,11 @@ export function homeReplicasOf(view: Pick<FactView, 'cluster' | 'ring'>, key: st
   return ring.preference(ring.tokenOf(key), settings.n);
 }
 
+/** Returns the key's home replicas once the ring change in progress, if there is one, has completed. */
+export function nextHomeReplicasOf({ cluster, ring }: Pick<FactView, 'cluster' | 'ring'>, key: string) {
+  return homeReplicasOf({ cluster, ring: { ...ring, changes: ring.changes.concat(ring.change ?? []) } }, key);
+}
+
 /** Returns the home replicas that are down while a running former replica keeps a key to hand to them. */
 export function awaitedOwners(view: FactView): readonly NodeId[] {
   if (view.ring.changes.length === 0 || view.ring.change !== undefined) return [];

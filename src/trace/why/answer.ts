@@ -86,6 +86,8 @@ export type Clause = { readonly at: LabTime } & (
   /** The phase of a `cp` request that the reply does not show: a write's first, or a read's second. */
   | { readonly kind: 'phase'; readonly what: 'version-read' | 'written-back' | 'not-written-back' }
   | { readonly kind: 'leaving'; readonly delay: RingWaitCause | undefined }
+  /** A ring change is making it a home replica, so the request went to it too. */
+  | { readonly kind: 'new-owner' }
   | { readonly kind: 'blocks-purge' }
   | { readonly kind: 'slow-disk'; readonly maxMs: number }
   | { readonly kind: 'queued'; readonly waitUs: number }

@@ -133,6 +133,8 @@ export function clauseText(clause: Clause, times: readonly number[]): string {
       return PHASES[clause.what];
     case 'leaving':
       return `Being removed, but still a home replica${clause.delay ? `: the ring change waits because ${ringWaitCauseText(clause.delay)}` : ''}.`;
+    case 'new-owner':
+      return 'Takes over the key in a ring change.';
     case 'blocks-purge':
       return 'Cannot confirm the purge.';
     case 'slow-disk':

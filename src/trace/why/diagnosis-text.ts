@@ -218,6 +218,8 @@ function copyLostText(diagnosis: Diagnosis<'copy-lost'>, answer: Answer): string
 const TEXTS: DiagnosisTable<Answer, string> = {
   'entry-down': entryDownText,
   'replicas-down': replicasDownText,
+  'new-owner-down': ({ nodes }, answer) =>
+    `A ring change was moving the key to ${nodesText(nodes)}, which ${agree(nodes, 'was', 'were')} ${stopText(nodes, answer)}. During a change, ${answer.rules.consistency} needs a quorum of both the old and the new replicas`,
   'coordinator-lost': ({ nodes }) => `The write was forwarded to ${nodesText(nodes)}, not yet known to be unreachable`,
   partition: partitionText,
   'disk-full': ({ nodes }, answer) => `${nodesText(nodes)} had a full disk${meanwhileText(answer)}`,

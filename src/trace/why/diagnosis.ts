@@ -9,6 +9,7 @@ type Nodes = readonly NodeId[];
 /** The diagnoses that consist of the nodes which did not serve a request. */
 type NodeProblem =
   | 'replicas-down'
+  | 'new-owner-down'
   | 'coordinator-lost'
   | 'partition'
   | 'disk-full'
@@ -135,7 +136,7 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
 
   const blocks = (nodes: Nodes) =>
     code === 'unavailable-primary' ? named.every((node) => nodes.includes(node)) : !hasQuorumWithout(nodes, answer);
-  const down = stopped.length > 0 ? ({ kind: 'replicas-down', nodes: stopped } as const) : undefined;
+  const down = stopped.length > 0 ? stoppedNodes(stopped, answer) : undefined;
   const partition = cut.length > 0 ? ({ kind: 'partition', nodes: cut } as const) : undefined;
   if (down && blocks(stopped)) return down;
   if (partition && blocks([...stopped, ...cut])) return partition;
@@ -148,6 +149,14 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
     answer.rules.replication === 'peer-to-peer' &&
     named.every((node) => stopped.includes(node) || cut.includes(node));
   return hasLostCoordinator ? { kind: 'coordinator-lost', nodes: named } : (hindrance ?? partition ?? down);
+}
+
+function stoppedNodes(nodes: Nodes, answer: Answer): Diagnosis | undefined {
+  const newOwners = nodesWith(answer, 'new-owner');
+  if (nodes.some((node) => !newOwners.includes(node))) return { kind: 'replicas-down', nodes };
+
+  // In `ap`, a request does not wait for new owners.
+  return answer.rules.consistency === 'ap' ? undefined : { kind: 'new-owner-down', nodes };
 }
 
 function entryDown(nodes: Nodes, answer: Answer): Diagnosis {

@@ -1,11 +1,13 @@
 // Replays a part of the trace from a checkpoint, and notes what happened at each node to one key and one request.
+
 import { getOrInsert } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
+import { versionText } from '../../protocol/ring/configuration';
 import { covers, versionId } from '../events/causality';
 import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
 import { changesFaults, isCut } from '../facts/faults';
 import { linksBetween, skippedContact, stopOf, USUAL_DISK_MS, USUAL_LINK_MS } from '../facts/hindrances';
-import { homeReplicasOf } from '../facts/home-replicas';
+import { homeReplicasOf, nextHomeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
 import { rejectionOf } from '../facts/rejection';
 import { keyStateOf, responseStatus } from '../facts/replicas';
@@ -63,6 +65,8 @@ export class Evidence {
   readonly homes = new Map<string, readonly NodeId[]>();
   /** In `cp`: each node's part in the phase that its reply does not show. */
   readonly phases = new Map<NodeId, Extract<Clause, { kind: 'phase' }>>();
+  /** The nodes that the request involved, or skipped, only because a ring change is moving the key to them. */
+  newOwners: readonly NodeId[] = [];
   /** The index of the event at which each clause was noted, which orders those of one instant. */
   readonly order = new Map<Clause, number>();
   /** The nodes that were skipped although no event reports it. */
@@ -353,6 +357,7 @@ export class Evidence {
         this.noteState(node, at);
         this.noteLatencies(node, node, at);
         this.beginRead(node);
+        this.newOwners = event.gainers?.filter((owner) => event.targets.every((target) => target.node !== owner)) ?? [];
         if (homeReplicasOf(this.view, event.key).some((home) => !event.preference.includes(home)))
           this.note(node, { kind: 'state', what: 'old-ring', at });
         if (event.targets.some((target) => target.node === node)) this.reply(node, { is: 'silent' });
@@ -366,6 +371,7 @@ export class Evidence {
       case 'RequestRefused':
         for (const belief of event.skipped) this.noteBelief(node, belief, at);
         this.noteSkippedFallbacks(node, at);
+        if (event.reached.length >= event.needed) this.noteSkippedNewOwners(node, event.preference, at);
         this.reply(node, { is: 'rejected', afterUs, because: undefined });
         return;
       case 'RequestAnswered': {
@@ -452,9 +458,24 @@ export class Evidence {
     const { settings } = this.view.cluster;
     if (settings?.consistency !== 'ap' || !settings.hintedHandoff) return;
 
+    this.noteSkipped(coordinator, at, () => true);
+  }
+
+  /** Nor does it list the new owners, of which a strict quorum needs some during a ring change. */
+  private noteSkippedNewOwners(coordinator: NodeId, preference: readonly NodeId[], at: LabTime): void {
+    const { cluster, ring } = this.view;
+    const knowsRing = ring.followed.get(coordinator) === versionText(ring);
+    if (cluster.settings?.consistency === 'ap' || !knowsRing) return;
+
+    const next = nextHomeReplicasOf(this.view, this.inquiry.key);
+    this.newOwners = next.filter((node) => !preference.includes(node));
+    this.noteSkipped(coordinator, at, (node) => this.newOwners.includes(node));
+  }
+
+  private noteSkipped(coordinator: NodeId, at: LabTime, isCandidate: (node: NodeId) => boolean): void {
     const beliefs = [...(this.trace.atIndex(this.index).membership.get(coordinator) ?? [])];
     for (const [node, { status, statusSince }] of beliefs) {
-      if (status === 'up' || this.contactOf(node)) continue;
+      if (status === 'up' || this.contactOf(node) || !isCandidate(node)) continue;
 
       this.skip(coordinator, node);
       this.noteBelief(coordinator, { node, because: status, since: statusSince }, at);

@@ -82,6 +82,7 @@ function replyText(row: Row, request: RequestSummary | undefined): string {
 function placeText({ standsInFor, clauses }: Row): string {
   if (standsInFor !== undefined) return `fallback for ${standsInFor}`;
   if (clauses.some(({ kind }) => kind === 'hinted')) return 'fallback';
+  if (clauses.some(({ kind }) => kind === 'new-owner')) return 'new owner';
   if (clauses.some((clause) => clause.kind === 'ring' && clause.what === 'joined')) return 'new member';
   return clauses.some((clause) => clause.kind === 'ring' && clause.what === 'removed')
     ? 'former member'
@@ -117,7 +118,17 @@ function rangeText(values: readonly number[], format: (value: number) => string)
   return low === high ? `${low}` : `${low}–${high}`.replace(/ (\w+)(–\S+ \1)$/, '$2');
 }
 
-const NEUTRAL = ['restarted', 'resumed', 'healed', 'joined', 'reachable', 'delivered', 'version-read', 'written-back'];
+const NEUTRAL = [
+  'new-owner',
+  'restarted',
+  'resumed',
+  'healed',
+  'joined',
+  'reachable',
+  'delivered',
+  'version-read',
+  'written-back',
+];
 
 function toneOf(clause: Clause): Sentence['tone'] {
   if (['stored', 'hinted', 'hint-held', 'only-copy'].includes(clause.kind)) return 'data';

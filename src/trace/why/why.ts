@@ -85,7 +85,10 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     evidence.noteContact(primary, at);
   }
   noteStanding(evidence, home, at);
-  if (response?.outcome !== 'ok') for (const [node, phase] of evidence.phases) evidence.note(node, phase);
+  if (response?.outcome !== 'ok') {
+    for (const node of evidence.newOwners) evidence.note(node, { kind: 'new-owner', at });
+    for (const [node, phase] of evidence.phases) evidence.note(node, phase);
+  }
 
   const [holder, ...others] = (missed && fateOfVersion(moment, key, missed.id)?.holders) ?? [];
   if (missed && holder && others.length === 0) evidence.note(holder, { kind: 'only-copy', version: name(missed), at });

@@ -6,7 +6,7 @@ import { hasSeen } from './client-history';
 import { sendersOf, wasHindered, wasOnlySilent } from './hindrance-checks';
 import { type Claims, idsIn, type Moment } from './moment';
 import { goesBackwards, isStale } from './response-checks';
-import { entryOf, possibleHomes, startOf } from './why-row-checks';
+import { entryOf, isNewOwner, possibleHomes, startOf } from './why-row-checks';
 
 /** `m` is the moment of the response or, if the diagnosis is about a write's fate, up to which that is followed. */
 export const diagnosisClaims = (diagnosis: Diagnosis | undefined, m: Moment): Claims =>
@@ -108,6 +108,7 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
   'replicas-down': (diagnosis, m) =>
     ofEach(wasStopped)(diagnosis, m) &&
     possibleHomes(m).some((home) => home.some((node) => diagnosis.nodes.includes(node))),
+  'new-owner-down': ofEach((node, m) => m.settings.consistency !== 'ap' && wasStopped(node, m) && isNewOwner(node, m)),
   'coordinator-lost': ofEach(
     (node, m) => m.sent('CoordinateWrite', undefined, node).length > 0 && (wasStopped(node, m) || wasCutOff(node, m)),
   ),

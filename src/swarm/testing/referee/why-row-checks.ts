@@ -339,6 +339,8 @@ function isTrue(clause: Clause, row: Row, end: Moment): boolean {
       return tookPartInPhase(node, clause.what, end);
     case 'leaving':
       return isLeaving(node, clause, m);
+    case 'new-owner':
+      return isNewOwner(node, end);
     case 'blocks-purge':
       return blocksPurge(node, m);
     case 'slow-disk':
@@ -412,6 +414,18 @@ export function possibleHomes(m: Moment): readonly (readonly NodeId[])[] {
   const starts = [...m.ownEvents('CoordinationStarted'), ...m.ownEvents('RequestRefused')];
   const deciders = starts.length > 0 ? starts.map(({ node }) => node as NodeId) : m.nodes;
   return deciders.flatMap((node) => m.knowledge(node, startOf(m)).map((known) => m.homeReplicas(known)));
+}
+
+/** Whether the request's coordinator knew of a ring change that makes the node a home replica. */
+export function isNewOwner(node: NodeId, m: Moment): boolean {
+  const starts = [...m.ownEvents('CoordinationStarted'), ...m.ownEvents('RequestRefused')];
+  return starts
+    .flatMap((start) => m.knowledge(start.node as NodeId, startOf(m)))
+    .some(
+      (known) =>
+        !m.homeReplicas(known).includes(node) &&
+        m.homeReplicas({ ...known, ring: known.nextRing ?? known.ring }).includes(node),
+    );
 }
 
 export function rowClaims(row: Row, m: Moment): Claims {
