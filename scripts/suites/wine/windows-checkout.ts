@@ -45,6 +45,7 @@ export function windowsCheckout(folder: string) {
     writeFileSync(join(drive, 'without-keep-alive.cjs'), WITHOUT_KEEP_ALIVE);
 
     await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=26`;
+    hideVirtualAlloc2(join(drive, 'nodejs', 'node.exe'));
     await execa`git clone -q -c core.autocrlf=true ${root} ${clone}`;
     await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-audit`;
     replaceLinksWithBatchFiles(join(clone, 'node_modules', '.bin'));
@@ -76,6 +77,20 @@ function replaceLinksWithBatchFiles(folder: string): void {
     writeFileSync(`${link}.cmd`, `@echo off\r\nnode "%~dp0${readlinkSync(link)}" %*\r\n`);
     rmSync(link);
   }
+}
+
+/**
+ * Wine 8 exports `VirtualAlloc2` without the placeholders that V8 reserves with it, so Node dies as it starts. V8 looks
+ * the function up by name, and does without it if there is none, as on older versions of Windows.
+ */
+function hideVirtualAlloc2(program: string): void {
+  const bytes = readFileSync(program);
+  const offset = bytes.indexOf('VirtualAlloc2\0');
+  if (offset < 0) throw new Error(`${program} does not name VirtualAlloc2.`);
+
+  bytes.write('VirtualAlloc0', offset);
+  rmSync(program); // it may be a hard link into micromamba's cache
+  writeFileSync(program, bytes, { mode: 0o755 });
 }
 
 /** Current Go and Rust programs, such as esbuild and Rolldown, take random bytes from a library that Wine 8 lacks. */
