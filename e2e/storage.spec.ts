@@ -82,6 +82,23 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   }).toPass({ intervals: [0] });
 });
 
+test('two presses of “Write until” in a paused lab run in turn, and create no siblings', async ({ page }) => {
+  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await showTab(page, 'Storage');
+  await inPage(page, (lab) => lab.pause());
+  const buttons = page.getByRole('button', { name: /^Write until n1/ });
+  await expect(buttons).toHaveCount(2);
+  await buttons.evaluateAll((all) => {
+    for (const each of all) (each as HTMLElement).click();
+  });
+
+  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'CompactionEnded' }).length)).toBeGreaterThan(0);
+  const siblingCounts = await inPage(page, (lab) =>
+    lab.events().flatMap((event) => (event.kind === 'RequestAnswered' ? event.siblings?.length : [])),
+  );
+  expect(new Set(siblingCounts)).toEqual(new Set([1]));
+});
+
 test('a flush moves the entries from the memtable into the file, and then nothing moves', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });

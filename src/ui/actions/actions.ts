@@ -105,8 +105,14 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   const once = createSingleFlight();
   const oncePerClick = createSingleFlight(DOUBLE_CLICK_MS);
 
-  const writeBatch = async (name: string, write: () => Promise<unknown>): Promise<void> => {
-    await once(name, () => run(write, { kind: 'batch', name }));
+  /** Fills use the same keys, so they run one at a time, even in a paused lab, where batches do not wait. */
+  let filling: Promise<unknown> = Promise.resolve();
+  const fillMemtables = async (node: NodeId, goal: StorageGoal): Promise<void> => {
+    const name = `write until the ${goal}`;
+    await once(name, () => {
+      filling = filling.then(() => run(() => writeUntil(lab, node, goal), { kind: 'batch', name }));
+      return filling;
+    });
   };
 
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
@@ -119,7 +125,8 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       notifyIfPaused(lab);
       return Promise.all(samples.map(writeSample));
     };
-    await writeBatch('write the sample keys', write);
+    const name = 'write the sample keys';
+    await once(name, () => run(write, { kind: 'batch', name }));
   };
 
   const sendRequest = ({ client, op, name = op, key, content, usesContext, work, written }: ClientRequest) => {
@@ -192,8 +199,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         kind: 'batch',
         name: `get via ${node}`,
       })),
-    writeUntil: (node: NodeId, goal: StorageGoal) =>
-      writeBatch(`write until the ${goal}`, () => writeUntil(lab, node, goal)),
+    writeUntil: fillMemtables,
   };
 }
 
