@@ -123,6 +123,22 @@ test('each Undo takes back the action that it names, Redo brings it back, and a 
   await expect(page.getByRole('menuitem', { name: /^Before Undo/ })).toHaveText([/start traffic/]);
 });
 
+test('an Undo of a mistyped key returns to the key before it, and another Undo keeps its own key', async ({ page }) => {
+  const key = client(page).getByLabel('Key');
+  await openQuiet(page);
+  await put(page, 'stock', '1');
+  await put(page, 'cart', 'pen');
+  await put(page, 'stock', '2');
+  await undo(page, 'the put of “stock”');
+  await expect(key).toHaveValue('stock');
+
+  await put(page, 'crat', 'ink');
+  await undo(page, 'the put of “crat”');
+  await expect(key).toHaveValue('cart');
+  await button(page, 'Redo the put of “crat”').click();
+  await expect(key).toHaveValue('crat');
+});
+
 test('the cluster plays on after an Undo, unless the user waits between actions', async ({ page }) => {
   const putAndUndo = async (key: string) => {
     await putByHand(page, key, 'typo');

@@ -26,6 +26,7 @@ import {
   type History,
   historyOf,
   historyUntil,
+  latestActions,
   type PastAction,
   setHistory,
   undoneAction,
@@ -271,5 +272,11 @@ function continueWith(old: ObservableLab, lab: ObservableLab, { history, action 
   select({ ...nothing, selectedNode: hasNode ? selectedNode : undefined });
   useUiStore.setState({ viewPosition: 'live', question: undefined });
   clearLastResponses();
-  if (action.key !== undefined) selectKeyAndFillForm(action.key);
+  if (action.key !== undefined) selectKeyAndFillForm(keyToShow(lab, action.key));
+}
+
+/** A key that does not exist, such as a mistyped one, gives way to that of the latest remaining request. */
+function keyToShow(lab: ObservableLab, key: string): string {
+  if (lab.view('versions').has(key)) return key;
+  return latestActions(lab).findLast((action) => action.key !== undefined)?.key ?? key;
 }
