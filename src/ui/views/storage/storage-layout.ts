@@ -68,6 +68,8 @@ const ZONE = { padding: 10, gap: 12, heading: 34 } as const;
 const GAP = { column: 22, row: 34 } as const;
 /** An arrow turns this far below a card, in the gap between two rows. */
 const TURN_BELOW = 15;
+/** An arrow that skips cards passes between the first row and the buttons above the picture. */
+const TURN_ABOVE = 13;
 /** `enough` lines show that a new SSTable is sorted. */
 const LINES = { least: 2, enough: 5, most: 8 } as const;
 
@@ -340,7 +342,7 @@ function route({ cards, isWide }: Arrangement, from: PlacedCard, to: PlacedCard)
   if (from.row === to.row) {
     const y = a.y + Math.min(a.height, 120) / 2;
     const isNext = b.x - rightOf(a) < GAP.column + 1;
-    const above = a.y - 20;
+    const above = a.y - TURN_ABOVE;
     const start = rightOf(a) - 4;
     return isNext
       ? [
