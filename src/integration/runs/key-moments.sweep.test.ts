@@ -108,9 +108,9 @@ it('names both steps of a forwarded put in one caption, until that is routine', 
       await lab.client('phone').put('cart:alice', value, { via: 'n2' });
   });
   expect(texts).toEqual([
-    'n2 is no replica of cart:alice, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
+    'n2 is not a replica of cart:alice, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
     expect.stringMatching(/acknowledge “pen” \(W=2\), so phone’s put succeeds/),
-    'n2 is no replica, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
+    'n2 is not a replica, so it forwards phone’s put to n1, which stores it and sends it to n3 and n4.',
     expect.stringMatching(/acknowledge D2 \(W=2\), so phone’s put succeeds/),
     expect.stringMatching(/^n2 forwards phone’s put cart:alice = “cup” to n1\. n1.* acknowledge it\.$/),
   ]);
@@ -131,7 +131,7 @@ it('says why a forwarded cp write ends unknown', async () => {
     },
     { consistency: 'cp' },
   );
-  expect(texts).toContain('n2 is no replica of cart:alice, so it forwards phone’s put to n1, which is down.');
+  expect(texts).toContain('n2 is not a replica of cart:alice, so it forwards phone’s put to n1, which is down.');
   expect(texts).toContain(
     'phone’s put may or may not take effect: n1 did not confirm the forwarded write, and cp cannot safely retry.',
   );

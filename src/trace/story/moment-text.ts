@@ -92,7 +92,7 @@ function forwardedTexts(
   const write = `${clientText(client)}’s ${op}`;
   const ofKey = isNewKey ? ` of ${key.text}` : '';
   const starts = [
-    ...(isNoReplica ? [`${node} is no replica${ofKey}, so it forwards ${write} to ${to}`] : []),
+    ...(isNoReplica ? [`${node} is not a replica${ofKey}, so it forwards ${write} to ${to}`] : []),
     `${node} forwards ${write}${ofKey} to ${to}`,
     `${node} forwards the ${op} to ${to}`,
   ];

@@ -59,7 +59,7 @@ export const REQUEST_WORDINGS = {
       (what) => `The reload interrupted ${clientText(client)}’s ${what}, so it may or may not have taken effect.`,
     ),
   'request-forwarded': ({ node, to, isNoReplica }: { node: NodeId; to: NodeId; isNoReplica: boolean }) =>
-    `${node} ${isNoReplica ? 'is no replica, so it ' : ''}forwards the write to ${to} and asks it to be the coordinator.`,
+    `${node} ${isNoReplica ? 'is not a replica, so it ' : ''}forwards the write to ${to} and asks it to be the coordinator.`,
   'request-queued': ({ node, waitUs }: { node: NodeId; waitUs: number }) =>
     `${node} is busy, so the request waits ${timeSpanText(waitUs)} in its queue.`,
 

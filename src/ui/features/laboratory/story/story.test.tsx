@@ -238,7 +238,9 @@ describe('Story', () => {
     await lab.client('phone').put('user:42', 'Ada', { via: 'n1' });
     await mountLaboratory({ lab, window: [width, 700], ui: { viewPosition: { at: labTime(0) } } });
 
-    await playUntil(/^n1 is no replica of user:42, so it forwards phone’s put to n3, which stores it and sends it to /);
+    await playUntil(
+      /^n1 is not a replica of user:42, so it forwards phone’s put to n3, which stores it and sends it to /,
+    );
     expect(all('[data-caption]').map(textProblems)).toEqual([[]]);
   });
 
