@@ -136,7 +136,12 @@ if (wanted.includes('ten-thousand'))
 if (wanted.includes('start'))
   await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
 if (wanted.includes('demo')) await compareVariants('Watch the demo', variantPerCheckout(measureDemoStart));
-if (wanted.includes('import')) await compareVariants('An import of 10,000 rows', variantPerCheckout(measureImport));
+if (wanted.includes('import'))
+  for (const rows of [1000, 10_000])
+    await compareVariants(
+      `An import of ${rows.toLocaleString('en')} rows`,
+      variantPerCheckout((checkout) => measureImport(checkout, rows)),
+    );
 if (wanted.includes('scale'))
   await compareVariants('Main thread while playing at 1× with two writes a second', {
     'usual size': () => measureScaledCluster(checkouts.current, 1, views),

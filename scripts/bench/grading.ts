@@ -1,6 +1,7 @@
-// Measures grading a class with five exercises, and compares it with an earlier release's `grade` in the same run.
+// Measures grading a class with five exercises, with the command `grade` and on the page. It can compare the command
+// with an earlier release's in the same run.
 // Usage: npm run bench:grading -- [--students 300] [--base CHECKOUT] [--base-students N] [--all-seeds]
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,9 +19,12 @@ import {
 import { referenceAttempt } from '../../src/course/grading/solvability';
 import { requireTask } from '../../src/course/grading/task';
 import { ensureLibrary } from '../build/library.mjs';
+import { ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
+import { withBenchPage } from './page-scenes';
 
 const EXERCISES = ['two-truths', 'bring-it-home', 'strict-and-stale', 'keep-writing', 'zombie'];
+const PAGE_TIMEOUT_MS = 3_600_000;
 
 const { values } = parseArgs({
   options: {
@@ -34,24 +38,49 @@ const studentIds = (count: string): readonly string[] => Array.from({ length: Nu
 const folder = mkdtempSync(join(tmpdir(), 'ringside-grading-'));
 const writeInput = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 
-/** Returns the wall and CPU time per result. Throws unless every result is graded as solved. */
-function measureGrading(label: string, checkout: string, args: readonly string[], students: number) {
-  const command = ['--require', './cpu.cjs', join(checkout, 'lib', 'ringside-lab.js'), 'grade', ...args];
-  const { stdout, stderr, durationMs } = execaSync(process.execPath, command, { cwd: folder });
+/** Prints the times, and returns them per result. Throws unless `points`, a CSV file, has every result as solved. */
+function report(label: string, students: number, points: string, total: { wallMs: number; cpuMs: number }) {
   const results = students * EXERCISES.length;
-  const rows = Papa.parse<Record<string, string>>(stdout, { header: true }).data;
-  const solved = rows.reduce((sum, { points, verdict }) => sum + Number(points ?? verdict === 'solved'), 0);
+  const rows = Papa.parse<Record<string, string>>(points, { header: true, skipEmptyLines: true }).data;
+  const solved = rows.reduce((sum, row) => sum + Number(row.points ?? row.verdict === 'solved'), 0);
   if (solved !== results) throw new Error(`${label}: only ${solved} of ${results} results were graded as solved`);
-  const wallMs = durationMs / results;
-  const cpuMs = Number(stderr.split('\n').at(-1)) / 1000 / results;
+
+  const wallMs = total.wallMs / results;
+  const cpuMs = total.cpuMs / results;
   console.log(
-    `${label}: ${results} results in ${(durationMs / 1000).toFixed(1)} s; each ${wallMs.toFixed(0)} ms, ${cpuMs.toFixed(0)} ms of CPU`,
+    `${label}: ${results} results in ${(total.wallMs / 1000).toFixed(1)} s; each ${wallMs.toFixed(0)} ms, ${cpuMs.toFixed(0)} ms of CPU`,
   );
   return { wallMs, cpuMs };
 }
 
+function measureGrading(label: string, checkout: string, args: readonly string[], students: number) {
+  const command = ['--require', './cpu.cjs', join(checkout, 'lib', 'ringside-lab.js'), 'grade', ...args];
+  const { stdout, stderr, durationMs } = execaSync(process.execPath, command, { cwd: folder });
+  return report(label, students, stdout, { wallMs: durationMs, cpuMs: Number(stderr.split('\n').at(-1)) / 1000 });
+}
+
+/** Measures from the choice of the submissions until the points are saved. */
+const measureGradingPage = (students: number) =>
+  withBenchPage(root, async ({ page, address, measure }) => {
+    const choose = (label: string, name: string) =>
+      page.getByLabel(label, { exact: true }).setInputFiles(join(folder, name));
+    page.setDefaultTimeout(PAGE_TIMEOUT_MS);
+    await page.goto(`${address}#grade`);
+    await choose('Choose assignment file', 'assignment.json');
+    await page.getByRole('checkbox', { name: 'Replay every seed' }).setChecked(values['all-seeds'] === true);
+
+    const download = page.waitForEvent('download');
+    const { wall, browser } = await measure(async () => {
+      await choose('Choose submissions', 'class.zip');
+      await page.getByRole('button', { name: 'Save points and feedback' }).click();
+    });
+    const points = readFileSync(await (await download).path(), 'utf8');
+    return report('page', students, points, { wallMs: 1000 * wall, cpuMs: 1000 * browser });
+  });
+
 try {
   await ensureLibrary();
+  if (!ensureBuild()) throw new Error('The page could not be built.');
   writeInput(
     'cpu.cjs',
     'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
@@ -73,6 +102,7 @@ try {
     ['class.zip', '--assignment', 'assignment.json', ...(values['all-seeds'] ? ['--all-seeds'] : [])],
     ids.length,
   );
+  await measureGradingPage(ids.length);
   if (values.base !== undefined) {
     // The base checkout gets the same solutions as separate result files, one per student and exercise.
     const baseIds = studentIds(values['base-students'] ?? values.students);

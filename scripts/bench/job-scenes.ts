@@ -5,7 +5,6 @@ import { openPage } from './page-startup';
 
 /** The time in which a visitor reads the welcome card. */
 const READING_MS = 5000;
-const IMPORTED_ROWS = 10_000;
 const IMPORT_TIMEOUT_MS = 600_000;
 
 /** Runs in the page. Returns the ms from the click to the frame after the one that shows the first step. */
@@ -51,12 +50,12 @@ function dropTable(rows: number): void {
   document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
 }
 
-export const measureImport = (checkout: string): Promise<Figures> =>
+export const measureImport = (checkout: string, rows: number): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.waitForTimeout(SETTLE_MS);
-    await page.evaluate(dropTable, IMPORTED_ROWS);
-    const put = page.getByRole('button', { name: `Put ${IMPORTED_ROWS.toLocaleString('en')} keys` });
+    await page.evaluate(dropTable, rows);
+    const put = page.getByRole('button', { name: `Put ${rows.toLocaleString('en')} keys` });
     await put.waitFor();
 
     const { wall, browser, main } = await measure(async () => {

@@ -51,7 +51,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     prints: /scan \/ direct reading: \d/,
   },
   'bench:designs': { args: ONE_ROUND, prints: /ten times the duration \/ page: \d/ },
-  'bench:grading': { args: ['--students', '1'], prints: /current: 5 results in \d/ },
+  'bench:grading': { args: ['--students', '1'], prints: /current: 5 results in \d.*page: 5 results in \d/s },
   'bench:merge': { args: ONE_ROUND, prints: /search \/ --own: \d/ },
   'bench:opening': { args: ONE_ROUND, prints: /64 workers created, a put answered +\d/ },
   'bench:page': { args: ['--base', '.', '--only', 'start', ...ONE_ROUND], prints: /Start-up.*, current +\d/s },
