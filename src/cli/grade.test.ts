@@ -113,16 +113,26 @@ it('Gradescope hides the result of a problem with withheld answers until the gra
   expect([tests[0].visibility, tests[1].visibility]).toEqual([undefined, 'after_published']);
 });
 
-it('a folder is searched whole, a broken link is reported, and only * and ? are wildcards', async () => {
+it('a folder is searched whole, and only * and ? are wildcards', async () => {
   const { path } = commandFolder({ 'hw [1]/a/one.json': '', 'hw [1]/Two (1).JSON': '', 'hw [1]/two 1.json': '' });
-  symlinkSync(path('missing'), path('hw [1]/broken.json'));
-  symlinkSync(path('hw [1]'), path('hw [1]/a/loop'));
   const namesOf = async (pattern: string) =>
     (await readUploads([path(pattern)], {})).map((file) => relative(path('hw [1]'), file.path));
 
-  const all = ['Two (1).JSON', join('a', 'loop'), join('a', 'one.json'), 'broken.json', 'two 1.json'];
+  const all = ['Two (1).JSON', join('a', 'one.json'), 'two 1.json'];
   expect(await namesOf('hw [1]')).toEqual(all);
   expect(await namesOf('hw [?]')).toEqual(all);
   expect(await namesOf('hw [1]/two (*).json')).toEqual(['Two (1).JSON']);
   expect(await namesOf('hw [1]/*.zip')).toEqual(['*.zip']);
+});
+
+// On Windows, only an administrator can make symbolic links.
+it.skipIf(process.platform === 'win32')('a broken link and a loop in a folder are reported', async () => {
+  const { path } = commandFolder({ 'hw [1]/a/one.json': '' });
+  symlinkSync(path('missing'), path('hw [1]/broken.json'));
+  symlinkSync(path('hw [1]'), path('hw [1]/a/loop'));
+
+  for (const pattern of ['hw [1]', 'hw [?]']) {
+    const files = await readUploads([path(pattern)], {});
+    expect(files.map((file) => relative(path('hw [1]'), file.path))).toEqual(['a/loop', 'a/one.json', 'broken.json']);
+  }
 });
