@@ -2,6 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { inPage, nodeRow, openPage, openQuiet, operations, putByHand, withPlayerOptions } from './support/lab-page';
+import { horizontalOverflow } from './support/layout';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -95,6 +96,9 @@ test('a phone held sideways shows the latest line of the story', { tag: '@nightl
     await expect(operations(page).last()).toContainText(new RegExp(`${value}.*ok`));
   }
   await expect(operations(page).last().getByRole('button').first()).toBeInViewport({ ratio: 0.99 });
+
+  await expect(page.locator('[data-rows]')).toBeVisible();
+  expect(await horizontalOverflow(page), 'px wider than the window').toBe(0);
 });
 
 test('the lab can wait between actions, and each action resumes it', { tag: '@nightly' }, async ({ page }) => {

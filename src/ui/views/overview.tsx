@@ -24,7 +24,7 @@ const SLOTS = {
   column: 'w-[clamp(22.5rem,24vw,32rem)] border-l',
   strip: 'h-[max(12.1rem,36%)]',
   bar: 'h-10 pointer-coarse:h-11',
-  rail: 'w-11',
+  rail: 'box-content w-11 border-l',
   beside: 'w-[clamp(15rem,34%,30rem)] border-l',
   below: 'h-[clamp(9rem,38%,20rem)] border-t',
 } as const;

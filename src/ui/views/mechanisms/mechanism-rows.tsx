@@ -21,7 +21,7 @@ const LOOKS = {
     name: 'row-span-2 self-center text-xs whitespace-nowrap',
   },
   rail: {
-    all: 'flex-col border-l text-xs [&_svg]:size-7',
+    all: 'flex-col text-xs [&_svg]:size-7',
     row: 'min-h-0! w-11 flex-1 justify-center **:data-finding:hidden',
     name: 'sr-only',
   },
