@@ -70,6 +70,19 @@ it('rejects “not asked” for a replica that was asked', () => {
   for (const claims of rulings) expect(claims).toContain('not-asked');
 });
 
+it('accepts “takes over the key” only for the new owner', () => {
+  const rulings = hearPlan(savedStoryPlan(8600725)).utterances.flatMap(({ statement, moment }) => {
+    if (statement.kind !== 'why' || statement.diagnosis?.kind !== 'new-owner-down') return [];
+
+    const clause = statement.rows.flatMap(({ clauses }) => clauses).find(({ kind }) => kind === 'new-owner');
+    return statement.rows.flatMap((row) => {
+      const rows = statement.rows.map((each) => (each === row ? { ...row, clauses: [clause ?? []].flat() } : each));
+      return claimsAgainst({ ...statement, rows }, moment).some((claim) => claim.includes('new-owner')) ? row.node : [];
+    });
+  });
+  expect(rulings.sort()).toEqual(['n1', 'n2', 'n3', 'n4']);
+});
+
 it('rejects “not read since the last fault” while a key has been', () => {
   const { end } = hearPlan(savedStoryPlan(9801874));
   const statement = { kind: 'key-unread', key: 'k1' } as const;
