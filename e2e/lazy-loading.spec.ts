@@ -111,11 +111,12 @@ test('keys pressed while a menu or dialog loads are passed to it and trigger no 
   await open(page, host);
   await page.getByRole('button', { name: 'Help and appearance' }).press('Enter');
   const toDarkTheme = Array(4).fill('ArrowDown');
-  await press(page, '1', 'k', ...toDarkTheme, 'Enter', 'p', 'Space', 'ArrowRight', 'Space');
+  const swapN1ForN3 = ['Space', 'ArrowRight', 'ArrowRight', 'Space']; // the dialog proposes n1 and n2
+  await press(page, '1', 'k', ...toDarkTheme, 'Enter', 'p', ...swapN1ForN3);
   await expect(page.getByRole('menu')).toHaveCount(0);
   release();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(page.getByRole('dialog')).toContainText('n1 and n2 apart from n3, n4 and n5');
+  await expect(page.getByRole('dialog')).toContainText('n2 and n3 apart from n1, n4 and n5');
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
