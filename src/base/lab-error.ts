@@ -10,7 +10,7 @@ export class LabError extends Error {
 
   constructor(code: ErrorCode, message: string | Reason, options?: { cause?: unknown }) {
     super(typeof message === 'string' ? message : describeReason(message), options);
-    this.name = 'Fault';
+    this.name = 'LabError';
     this.code = code;
     if (typeof message !== 'string') this.reasonData = message;
   }

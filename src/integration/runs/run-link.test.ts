@@ -138,7 +138,7 @@ describe('a received share link', () => {
   it('is rejected with advice when truncated at any position', () => {
     for (let end = PAGE.length + 'run='.length; end < LINK.length - 1; end++)
       expect(refusal(LINK.slice(0, end)), `${end}`).toMatch(
-        /^Fault: This link cannot be opened, because .*: copy the original link again/,
+        /^LabError: This link cannot be opened, because .*: copy the original link again/,
       );
   });
 
@@ -147,7 +147,7 @@ describe('a received share link', () => {
       const changed = LINK.charAt(at) === 'A' ? 'B' : 'A';
       const message = refusal(`${LINK.slice(0, at)}${changed}${LINK.slice(at + 1)}`);
       // The last base64 character is exempt: it has unused bits, so changing it may not change the data.
-      if (at < LINK.length - 1) expect(message, `${at}`).toMatch(/^Fault: This link cannot be opened, because/);
+      if (at < LINK.length - 1) expect(message, `${at}`).toMatch(/^LabError: This link cannot be opened, because/);
     }
     expect(refusal(LINK.toLowerCase())).toMatch(/copy the original link again/);
   });
@@ -166,7 +166,7 @@ describe('a received share link', () => {
 
   it('is rejected if its payload is not a run', () => {
     for (const text of ['', '7', 'null', '{}', '{"commands":[null]}', '{"commands":7}', '['.repeat(100_000), '\ud800'])
-      expect(refusal(linkOf(text)), text.slice(0, 20)).toMatch(/^Fault: This link cannot be opened/);
+      expect(refusal(linkOf(text)), text.slice(0, 20)).toMatch(/^LabError: This link cannot be opened/);
   });
 
   it('is rejected if it is a decompression bomb', { tags: 'long' }, () => {

@@ -141,7 +141,7 @@ function describeSessions(disk: () => Disk, session: () => DiskSession): void {
   it('destroy deletes all data and ends the open session', async () => {
     await session().commit([meta('m', '1'), chunk('wal', 1, 0, 'a')]);
     await disk().destroy();
-    await expect((async () => session().readMeta('m'))()).rejects.toMatchObject({ name: 'Fault' });
+    await expect((async () => session().readMeta('m'))()).rejects.toMatchObject({ name: 'LabError' });
     const next = await disk().open();
     expect(await next.readMeta('m')).toBeUndefined();
     expect(await next.listFiles('wal')).toEqual([]);
