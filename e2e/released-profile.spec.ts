@@ -291,7 +291,7 @@ for (const release of ['490dd679', 'bd2fd933', '10f0e110'])
     });
   });
 
-test('the branch of an Undo from release 2d20365e is offered once more, and stays under Runs', async ({ baseURL }) => {
+test('the branch of an Undo from release 2d20365e stays under Runs', async ({ baseURL }) => {
   await withProfile('released/2d20365e/profile.tgz', async (profile) => {
     const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
     const read = (key: string) =>
@@ -306,10 +306,10 @@ test('the branch of an Undo from release 2d20365e is offered once more, and stay
     await expect(liveNodes(page)).toHaveCount(5);
     expect(await read('door:2')).toEqual(['oops']);
 
-    await page.getByRole('button', { name: 'Reopen the branch' }).click();
+    await runsButton(page).click();
+    await page.getByRole('menuitem', { name: /^Branch/ }).first().click();
     await expectMatchingRun(page);
     expect([await read('door:2'), await read('lamp:3')]).toEqual([['open'], ['on']]);
-    expect(await page.evaluate(() => localStorage.getItem('ringside.undo-branch'))).toBe('null');
 
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await expectUndo(page, 'door:2');

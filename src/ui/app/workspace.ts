@@ -15,7 +15,6 @@ import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
 import { snapshotRun, startAutosave } from '../features/laboratory/saved-runs/autosave';
 import { offerReopen } from '../features/laboratory/saved-runs/close-and-reopen';
-import { offerEarlierUndoBranch } from '../features/laboratory/saved-runs/earlier-undo-branch';
 import { recordViews } from '../features/laboratory/sharing/view-log';
 import { parseValueInput, toValueInput } from '../format/values';
 import { isPausedByUser, isRunning } from '../playback/clock';
@@ -99,7 +98,6 @@ export async function resumeWorkspace(): Promise<void> {
   onSurplusRun((run) => offerReopen(run, `Closed “${run.name}” to make room for another run.`));
 
   const saved = readWorkspace(workspaceSchema);
-  if (saved === undefined) void offerEarlierUndoBranch();
   if (saved?.queued) toast(`Never sent, because the page was reloaded: ${saved.queued}.`, { duration: 20_000 });
   if (saved !== undefined && (await openMainLab()).state === 'open')
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
