@@ -8,6 +8,7 @@ import {
   liveNodes,
   nodeRow,
   openPage,
+  openQuiet,
   operations,
   putByHand,
   ringLink,
@@ -150,26 +151,59 @@ test('a reload keeps the chosen settings, and each replica’s database still ho
   expect(read).toEqual([['disk'], ['disk'], ['disk']]);
 });
 
-test('an unreadable saved cluster state is reported, and the cluster starts from its disks', {
-  tag: '@nightly',
-}, async ({ page }) => {
-  await openPage(page);
-  await inPage(page, (lab) => lab.speed('max'));
-  await inPage(page, (lab) => lab.put('rescued', 'yes'));
+/** Sets or removes a setting in the journal that this release does not know, as a later release would add one. */
+async function setLaterSetting(page: Page, laterSetting: true | undefined): Promise<void> {
   await goElsewhere(page);
-  await page.evaluate(async () => {
+  await page.evaluate(async (value) => {
     const opening = indexedDB.open('ringside/demo/.logbook');
     await new Promise((resolve) => opening.addEventListener('success', resolve));
+
     const writing = opening.result.transaction('manifest', 'readwrite');
-    writing.objectStore('manifest').put(new TextEncoder().encode('{"format":2,"settings":{"nodes":-3}}'), [1, 0]);
+    const reading = writing.objectStore('manifest').get([1, 0]);
+    reading.addEventListener('success', () => {
+      const first = JSON.parse(new TextDecoder().decode(reading.result));
+      first.settings.laterSetting = value;
+      writing.objectStore('manifest').put(new TextEncoder().encode(JSON.stringify(first)), [1, 0]);
+    });
     await new Promise((resolve) => writing.addEventListener('complete', resolve));
     opening.result.close();
-  });
+  }, laterSetting);
+}
+
+test('a journal that cannot be read is left alone until New cluster replaces it', async ({ page }) => {
+  const banner = page.getByRole('alert').filter({ hasText: /This is a Simulation.*cannot be read.*laterSetting/ });
+  const clusterOf = () => inPage(page, (lab) => [lab.executor, lab.seed, lab.config.nodes.length]);
+  await openQuiet(page);
+  await createLab(page, { nodes: 3, conflicts: 'last-write-wins' }, { executor: 'workers', seed: 9 });
+  await inPage(page, (lab) => lab.put('cart', 'pen'));
+
+  await setLaterSetting(page, true);
   await page.goto('/');
-  await expect(toast(page)).toContainText(/^The saved cluster state cannot be read/);
+  await putByHand(page, 'cart', 'ink');
+  await page.getByRole('button', { name: 'Undo the put of “cart”' }).click();
+  await expect(toast(page)).toContainText('Undone');
+  await expect(banner).toBeVisible();
+  expect(await clusterOf()).toEqual(['in-process', 1, 5]);
+
+  await setLaterSetting(page, undefined);
+  await page.goto('/');
+  await expect(operations(page)).toHaveText([/cart.*ok/]);
+  await inPage(page, (lab) => lab.speed(2));
+  expect(await clusterOf()).toEqual(['workers', 9, 3]);
+  expect(await valuesOf(page, 'cart')).toEqual(['pen']);
+
+  await setLaterSetting(page, true);
+  await page.goto('/');
+  await page.getByRole('button', { name: 'New cluster…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('any cluster saved in this browser');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Create/ })
+    .click();
+  await expect(banner).toBeHidden();
+  await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
-  expect(await valuesOf(page, 'rescued')).toEqual(['yes']);
-  expect(await inPage(page, async (lab) => (await lab.put('rescued', 'again')).outcome)).toBe('ok');
+  expect(await clusterOf()).toEqual(['workers', 1, 5]);
 });
 
 for (const [what, stored] of [

@@ -71,8 +71,8 @@ export interface LegacyCluster {
 
 export interface ResumeOptions {
   readonly earlier: LegacyCluster | undefined;
-  /** The error message if a legacy cluster was stored but could not be read. */
-  readonly unreadable: string | undefined;
+  /** Whether a legacy cluster was stored but could not be read. */
+  readonly isUnreadable: boolean;
   /** The `resumeAt` that the page last received, and the creation time of the cluster that it belongs to. */
   readonly seen: { readonly created: number; readonly at: LabTime } | undefined;
 }
@@ -83,8 +83,8 @@ export interface OpenedSession {
   readonly created: number;
   /** The session number: 1 for a new cluster, incremented each time the same disks are reopened. */
   readonly session: number;
-  /** The error message if the saved state was unreadable. The cluster then continues with default settings. */
-  readonly unreadable: string | undefined;
+  /** Says why the stored cluster was not resumed. This session then runs in memory in its place, and stores nothing. */
+  readonly standInReason?: string | undefined;
 }
 
 export interface StoragePorts {

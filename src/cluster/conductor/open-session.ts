@@ -2,7 +2,7 @@
 // any point leaves the old cluster or the new one, never a mixture.
 
 import { labTime } from '../../base/ids';
-import { type LabError, thrownMessage } from '../../base/lab-error';
+import { LabError } from '../../base/lab-error';
 import { type MaybePromise, runSteps } from '../../base/maybe-promise';
 import type { Disk, DiskSession } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
@@ -81,7 +81,7 @@ async function openReplay(
   const { replayEarlierSessions } = await import('./replay/replay-sessions');
   const executorFor: SessionReplayPorts['executorFor'] = (replay) => ports.executorFor(cluster, name, replay);
   const { session = 1, standing } = sessions.at(-1) ?? {};
-  const opened = { cluster, created: ports.clock.epochMs(), session, unreadable: undefined };
+  const opened = { cluster, created: ports.clock.epochMs(), session };
   const events: SessionReplayPorts['events'] = (_session, batch) => onHistory?.(batch, opened);
   const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events }));
   return {
@@ -100,7 +100,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
 }
 
 const inMemorySession = ({ created, ...cluster }: ClusterPage, executor: Executor): SessionSetup => ({
-  opened: { cluster, created, session: 1, unreadable: undefined },
+  opened: { cluster, created, session: 1 },
   run: newClusterOptions(cluster.settings, cluster.seed, true),
   executor,
 });
@@ -125,12 +125,14 @@ async function createCluster(
 }
 
 async function resumeCluster(
-  found: JournalStorage,
+  storage: JournalStorage,
   defaults: ClusterPage,
   resume: ResumeOptions,
   fallbackIncarnation: number,
 ): Promise<SessionSetup> {
-  const { storage, pages, unreadable = resume.unreadable } = await readJournal(found);
+  const { pages, problem } = await readJournal(storage.session, resume);
+  if (problem !== undefined) return standInForUnreadable(storage, defaults, problem);
+
   const { earlier, seen } = resume;
   const first = pages?.first ?? { ...defaults, ...earlier?.cluster };
   // Without a snapshot, the cluster's replacement was interrupted, unless it ran and every write of its journal failed.
@@ -146,7 +148,7 @@ async function resumeCluster(
     const [disks, hasLog] = await Promise.all([executor.disks(), isLogComplete]);
     const at = Math.max(saved.at, seen?.created === first.created ? seen.at : 0);
     const standing = reconcileSnapshot(first.settings, { ...saved, at: labTime(at) }, disks, undefined);
-    return continueCluster(storage, { first, now, hasLog, standing, disks, executor, unreadable });
+    return continueCluster(storage, { first, now, hasLog, standing, disks, executor });
   }
 
   const disks = await executor.disks();
@@ -157,7 +159,7 @@ async function resumeCluster(
   const saved = earlier?.standing ?? defaultSnapshot(settings);
   const standing = reconcileSnapshot(settings, saved, disks, fallbackIncarnation);
   const journal = { first: { ...first, settings }, now: INITIAL_HEAD, hasLog: false };
-  return continueCluster(storage, { ...journal, standing, disks, executor, unreadable });
+  return continueCluster(storage, { ...journal, standing, disks, executor });
 }
 
 async function finishInterruptedRewind(storage: JournalStorage, created: number, session: number): Promise<void> {
@@ -179,11 +181,10 @@ interface RecoveredState {
   readonly standing: ClusterSnapshot;
   readonly disks: readonly DiskSummary[];
   readonly executor: Executor;
-  readonly unreadable: string | undefined;
 }
 
 async function continueCluster(storage: JournalStorage, recovered: RecoveredState): Promise<SessionSetup> {
-  const { first, standing, executor, unreadable } = recovered;
+  const { first, standing, executor } = recovered;
   const { created, ...cluster } = first;
   const session = standing.session + 1;
   const { now, disks, refusal } = recovered.hasLog
@@ -194,7 +195,7 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
   // A disk error is reported when its node starts.
   const copies = await storage.storedDisks?.copyAll(MAX_DISK_COPY_BYTES).catch(() => undefined);
   return {
-    opened: { cluster, created, session, unreadable },
+    opened: { cluster, created, session },
     run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing, journal },
     executor,
     startDisks: copies && { session, disks: copies },
@@ -229,22 +230,35 @@ async function startLogFromDiskCopies(
   }
 }
 
+/** Has neither field if no cluster is stored. */
 interface JournalContents {
-  readonly storage: JournalStorage;
-  readonly pages: JournalPages | undefined;
-  readonly unreadable: string | undefined;
+  readonly pages?: JournalPages;
+  /** Why the stored cluster cannot be read. */
+  readonly problem?: string;
 }
 
-// An unreadable journal is deleted, and the cluster resumes from the nodes' disks alone.
-async function readJournal(storage: JournalStorage): Promise<JournalContents> {
-  const stored = await runSteps(readJournalRecords(storage.session));
-  if (stored === undefined) return { storage, pages: undefined, unreadable: undefined };
+async function readJournal(session: DiskSession, { isUnreadable }: ResumeOptions): Promise<JournalContents> {
+  const stored = await runSteps(readJournalRecords(session));
+  if (stored === undefined) return isUnreadable ? { problem: 'Its record in local storage is invalid.' } : {};
+
   const { parseJournal } = await import('./journal/parse-journal');
   try {
-    return { storage, pages: parseJournal(stored), unreadable: undefined };
+    return { pages: parseJournal(stored) };
   } catch (thrown) {
-    await storage.disk.destroy();
-    const session = await storage.disk.open();
-    return { storage: { ...storage, session }, pages: undefined, unreadable: thrownMessage(thrown) };
+    return { problem: thrown instanceof LabError ? thrown.message : 'Its journal is invalid.' };
   }
+}
+
+/** Leaves the journal and the disks alone, because a later release may have written them and can still read them. */
+async function standInForUnreadable(
+  storage: JournalStorage,
+  defaults: ClusterPage,
+  problem: string,
+): Promise<SessionSetup> {
+  await storage.session.close();
+
+  const first = { ...defaults, executor: 'in-process' } as const;
+  const setup = inMemorySession(first, await storage.executorFor(first));
+  const standInReason = `The saved cluster cannot be read, so it is left as it is. ${problem} If a newer Ringside saved it, open it there.`;
+  return { ...setup, opened: { ...setup.opened, standInReason } };
 }

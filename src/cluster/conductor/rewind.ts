@@ -68,7 +68,7 @@ export class Rewinder {
 
     const diskOf = (node: NodeId): Disk => getOrInsert(this.#disks, node, () => copyableDisk());
     return {
-      opened: { cluster, created, session, unreadable: undefined },
+      opened: { cluster, created, session },
       run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing, journal: this.#writeJournal() },
       executor: await this.#executorWith({ diskOf, onInput: (node, input) => this.#handover.follow(node, input) }),
       startDisks,

@@ -17,7 +17,7 @@ const CLUSTER = {
 
 async function reload(lab: RingLab): Promise<RingLab> {
   await lab.close();
-  const resume = { earlier: undefined, seen: undefined, unreadable: undefined };
+  const resume = { earlier: undefined, seen: undefined, isUnreadable: false };
   return RingLab.open({ name: NAME, cluster: { ...CLUSTER, seed: 6 }, resume }, openWorkerConductor);
 }
 

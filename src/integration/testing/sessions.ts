@@ -1,6 +1,6 @@
 // Simulates browser sessions in one thread. Disks and journal outlive each lab, and a lab can crash at any call.
 import type { NodeId } from '../../base/ids';
-import type { LegacyCluster, OpenOptions, ResumeOptions } from '../../cluster/conductor/conductor-api';
+import type { ConductorPorts, LegacyCluster, OpenOptions, ResumeOptions } from '../../cluster/conductor/conductor-api';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
 import { realClock, type WallClock } from '../../cluster/wall-clock';
 import type { DiskSummary, Executor } from '../../cluster/wire/executor';
@@ -60,8 +60,8 @@ export class Sessions {
   }
 
   /** `earlier` is a cluster saved before journals existed. `seen` is the last lab time that the page displayed. */
-  resume(earlier?: LegacyCluster, seen?: ResumeOptions['seen']): Promise<RingLab> {
-    const resume = { earlier, seen, unreadable: undefined };
+  resume(earlier?: LegacyCluster, seen?: ResumeOptions['seen'], isUnreadable = false): Promise<RingLab> {
+    const resume = { earlier, seen, isUnreadable };
     return this.#open({ name: 'sessions', cluster: clusterOf({}, 1), resume });
   }
 
@@ -96,8 +96,11 @@ export class Sessions {
       open: () => this.#crashable(this.journal.open() as DiskSession, life), // in-memory disks are synchronous
       destroy: () => this.journal.destroy(),
     };
-    const ports = {
-      executorFor: () => this.#crashable(this.#executor, life),
+    const ports: ConductorPorts = {
+      executorFor: ({ executor }, _name, replay) =>
+        executor === 'workers'
+          ? this.#crashable(this.#executor, life)
+          : new InProcessExecutor({ boot: prepareBoot, ...replay }),
       journalDisk: () => this.#crashable(journal, life),
       freeBytes: () => Promise.resolve(this.freeBytes),
       clock: this.clock,

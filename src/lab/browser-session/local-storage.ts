@@ -2,7 +2,6 @@
 // unloads. The conductor's journal stores all other state.
 
 import { labTime } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
 import type { ResumeOptions } from '../../cluster/conductor/conductor-api';
 import type { RingLab } from '../facade/ring-lab';
 import { parseLegacyRecord } from './legacy-record';
@@ -16,11 +15,11 @@ export function loadResumeState(name: string): ResumeOptions {
   const isSeen = Number.isSafeInteger(created) && Number.isSafeInteger(at);
   const seen = isSeen ? { created: created as number, at: labTime(at as number) } : undefined;
   const record = readItem(legacyRecordKey(name));
-  if (record === undefined) return { seen, earlier: undefined, unreadable: undefined };
+  if (record === undefined) return { seen, earlier: undefined, isUnreadable: false };
   try {
-    return { seen, earlier: parseLegacyRecord(record), unreadable: undefined };
-  } catch (thrown) {
-    return { seen, earlier: undefined, unreadable: thrownMessage(thrown) };
+    return { seen, earlier: parseLegacyRecord(record), isUnreadable: false };
+  } catch {
+    return { seen, earlier: undefined, isUnreadable: true };
   }
 }
 

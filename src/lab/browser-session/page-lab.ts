@@ -65,6 +65,8 @@ interface OwnedLab {
   readonly lab: RingLab;
   /** The stored cluster's name. Undefined for a stand-in, which stores nothing. */
   readonly name: string | undefined;
+  /** Why a stand-in runs, unless the user chose it. */
+  readonly standInReason?: string | undefined;
   /** Watching tabs are not notified if the lab `isRewound`, because they will get the new one. */
   readonly detach: (isRewound: boolean) => void;
 }
@@ -86,6 +88,10 @@ export function onLabReplaced(listener: ReplacedListener): () => void {
 /** Whether the lab is a Simulation that runs in place of the stored cluster. */
 export const isStandIn = (lab: ObservableLab | undefined): boolean =>
   owned !== undefined && owned.lab === lab && owned.name === undefined;
+
+/** Says why the stored cluster is not open, if the lab has taken its place although the user did not ask for that. */
+export const standInReasonOf = (lab: ObservableLab): string | undefined =>
+  owned?.lab === lab ? owned.standInReason : undefined;
 
 /** Points `window.ringside` at the displayed run, or back at the page's own cluster. */
 export function exposeDisplayedRun(run: ObservableLab | undefined): void {
@@ -161,7 +167,7 @@ function resumeOrWait(name: string, playback?: Playback): Promise<PageLab> {
   return inTurn(async () => {
     if (lock?.name !== name) return ownedByOtherTab(name); // a third tab has taken over meanwhile
     try {
-      return { state: 'open', ...(await resumeSavedCluster(name, playback)) };
+      return { state: 'open', lab: await resumeSavedCluster(name, playback), notice: undefined };
     } catch (thrown) {
       if (!(thrown instanceof LabError && thrown.code === 'disk-locked')) throw thrown;
       return waitForDisks(name, whenDisksReleased(nodeResourceName(name, '')), playback);
@@ -200,14 +206,15 @@ async function replaceWithStandIn(config: SettingsInput, seed: number): Promise<
   const lab = await RingLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
 
   await closeOwnedLab(REPLACED);
-  lock?.lock.release();
-  lock = undefined;
-
   return ownStandIn(lab);
 }
 
-function ownStandIn(lab: RingLab): RingLab {
-  owned = { lab, name: undefined, detach: () => undefined };
+/** Releases the stored cluster, so that another tab can open it. */
+function ownStandIn(lab: RingLab, standInReason?: string): RingLab {
+  lock?.lock.release();
+  lock = undefined;
+
+  owned = { lab, name: undefined, standInReason, detach: () => undefined };
   if (displayedRun === undefined) exposeGlobally(lab);
   return lab;
 }
@@ -228,13 +235,13 @@ export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Re
       throw new LabError('closed', old.status().problem ?? REPLACED);
     }
 
-    const name = owned?.name;
+    const { name, standInReason } = owned ?? {};
     const wasPending = pendingHistory(old) !== undefined;
     await closeOwnedLab(REWOUND, true);
     try {
       const rewound =
         name === undefined
-          ? { lab: ownStandIn(lab) }
+          ? { lab: ownStandIn(lab, standInReason) }
           : await commitOrResume(name, lab, () => continueHistory(lab, old, wasPending));
       for (const listener of replacedListeners) listener(rewound.lab, true);
       return rewound;
@@ -252,7 +259,7 @@ async function commitOrResume(name: string, lab: RingLab, startHistory: () => ()
     if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
 
     const resumed = await resumeSavedCluster(name, { speed: 'auto', isPaused: true });
-    return { lab: resumed.lab, failure: thrownMessage(thrown) };
+    return { lab: resumed, failure: thrownMessage(thrown) };
   }
   return { lab: own(name, lab, startHistory()) };
 }
@@ -350,7 +357,7 @@ async function handleLockLost(name: string): Promise<void> {
   await whenVisible();
   await inTurn(async () => {
     if (owned !== undefined || !(await takeLock(name, false))) return;
-    const { lab } = await resumeSavedCluster(name);
+    const lab = await resumeSavedCluster(name);
     for (const listener of replacedListeners) listener(lab);
   });
 }
@@ -361,27 +368,18 @@ async function startPlayback(lab: RingLab, { speed, isPaused }: Playback): Promi
   return lab;
 }
 
-async function resumeSavedCluster(
-  name: string,
-  playback = AUTOPLAY,
-): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const resume = loadResumeState(name);
-  // The release that left an unreadable record placed its keys with the protocol's defaults.
-  const config = resume.unreadable === undefined ? FIRST_CLUSTER : {};
-  const cluster = { settings: settingsFrom(config, 'workers'), seed: DEFAULT_SEED, executor: 'workers' } as const;
-  const lab = await openOwnedLab({ name, cluster, resume });
-  await startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
-
-  const { unreadable } = lab.opened;
-  const notice =
-    unreadable === undefined
-      ? undefined
-      : `The saved cluster state cannot be read (${unreadable}). The default cluster is running on the existing disks.`;
-  return { lab, notice };
+/** Resolves to a stand-in if the stored cluster must be left alone. */
+async function resumeSavedCluster(name: string, playback = AUTOPLAY): Promise<RingLab> {
+  const settings = settingsFrom(FIRST_CLUSTER, 'workers');
+  const cluster = { settings, seed: DEFAULT_SEED, executor: 'workers' } as const;
+  const lab = await openOwnedLab({ name, cluster, resume: loadResumeState(name) });
+  return startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
 }
 
 async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<RingLab> {
   const lab = started ?? (await RingLab.open(options, openWorkerConductor));
+  if (lab.opened.standInReason !== undefined) return ownStandIn(lab, lab.opened.standInReason);
+
   removeLegacyRecord(options.name);
   return own(options.name, lab, restoreHistory(lab));
 }

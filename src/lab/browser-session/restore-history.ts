@@ -62,8 +62,7 @@ export function continueHistory(lab: RingLab, old: ObservableLab, wasPending: bo
 
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
-  // An unreadable journal is reported elsewhere, so it needs no warning here.
-  if (lab.opened.session === 1 || lab.opened.unreadable !== undefined) return () => undefined;
+  if (lab.opened.session === 1) return () => undefined;
   const worker = new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module', name: 'past' });
   const client = connectWorker<HistoryWorker>(worker, { label: 'history', code: 'worker-error' });
   const reportFailure = (cause: string | undefined): void => {

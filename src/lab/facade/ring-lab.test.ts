@@ -9,7 +9,7 @@ import { RingLab } from './ring-lab';
 
 const CLUSTER = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } as const;
 const OPTIONS = { name: 'silent', cluster: CLUSTER };
-const OPENED = { cluster: CLUSTER, created: 0, session: 1, unreadable: undefined };
+const OPENED = { cluster: CLUSTER, created: 0, session: 1 };
 
 /** A fake conductor that responds to every call but never emits a batch of events. */
 const silentConductor = {

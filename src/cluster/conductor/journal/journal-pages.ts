@@ -34,8 +34,11 @@ export const INITIAL_HEAD: JournalHead = { at: labTime(0), standingBytes: 0, log
 export function* readJournalRecords(session: DiskSession): Steps<StoredPages | undefined> {
   const pages = yield* readFiles(session, 'manifest');
   const now = yield* wait(session.readMeta(HEAD_KEY));
-  const first = pages.get(CLUSTER_PAGE);
-  return first && { first, now, standing: pages.get(SNAPSHOT_PAGE) };
+
+  // A page that lacks a chunk must fail to parse. If it seemed absent, the disks would be taken for leftovers.
+  const pageOf = (file: number) => (pages.has(file) ? (pages.get(file) ?? new Uint8Array()) : undefined);
+  const first = pageOf(CLUSTER_PAGE);
+  return first && { first, now, standing: pageOf(SNAPSHOT_PAGE) };
 }
 
 /**
@@ -49,7 +52,11 @@ export function* resetJournal(
 ): Steps<void> {
   const old: DiskWrite[] = [{ kind: 'DeleteFile', store: 'manifest', file: SNAPSHOT_PAGE }];
   old.push(...(yield* writesToDeleteAllFiles(session, ['wal', 'sst'])));
-  const first = [...clusterParameterWrites(page), headWrite(INITIAL_HEAD)];
+  const first: DiskWrite[] = [
+    { kind: 'DeleteFile', store: 'manifest', file: CLUSTER_PAGE }, // the old one can have more chunks
+    ...clusterParameterWrites(page),
+    headWrite(INITIAL_HEAD),
+  ];
   try {
     yield* wait(session.commit([...old, ...first]));
   } catch (thrown) {

@@ -186,5 +186,5 @@ it('reading a journal fails if its format version is unknown', () => {
   const disk = memoryDisk();
   const value = new TextEncoder().encode('{"format":99}');
   expectSync(open(disk).commit([{ kind: 'PutChunk', store: 'manifest', file: 1, chunk: 0, value }]));
-  expect(() => pagesOf(disk)).toThrow('its format is 99, but this version reads only 2');
+  expect(() => pagesOf(disk)).toThrow('has format 99, but this version reads only 2');
 });

@@ -1,6 +1,7 @@
 // Parses and validates the journal's stored records. Loaded lazily, because only resuming a cluster needs it.
 import { z } from 'zod';
 import { textOf } from '../../../base/bytes';
+import { LabError } from '../../../base/lab-error';
 import { settingsFrom } from '../../../protocol/settings';
 import type { ClusterSnapshot } from './cluster-snapshot';
 import { type ClusterPage, FORMAT, type JournalHead } from './journal';
@@ -18,7 +19,8 @@ export interface JournalPages {
 /** Throws if the records are invalid. */
 export function parseJournal({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
   const { format, executor, seed, settings, created } = JSON.parse(textOf(firstPage));
-  if (format !== FORMAT) throw new Error(`its format is ${format}, but this version reads only ${FORMAT}`);
+  if (format !== FORMAT)
+    throw new LabError('unreadable', `Its journal has format ${format}, but this version reads only ${FORMAT}.`);
   const first = { settings: settingsFrom(settings, executor), seed, executor, created };
   const now: JournalHead = storedHead === undefined ? INITIAL_HEAD : JSON.parse(textOf(storedHead));
   if (standing === undefined) return { first, now, standing: undefined };

@@ -1,7 +1,9 @@
-// Banner shown when the lab is stalled, failed, closed or owned by another tab, or a node's assertion has failed.
+// Banner shown when the lab is stalled, failed, closed or owned by another tab, when a node's assertion has failed, or
+// when the saved cluster could not be opened.
 
 import { Eye, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { standInReasonOf } from '../../../lab/browser-session/page-lab';
 import type { ClusterView } from '../../../trace/views/views';
 import { reloadPage } from '../../browser/address';
 import { showError } from '../../browser/toast';
@@ -18,6 +20,7 @@ const PHASE_TITLES = {
 } as const;
 
 export function StatusBanner({ canShare = false }: { readonly canShare?: boolean }) {
+  const standInReason = standInReasonOf(useLab());
   const phase = useViewSelector((_, status) => status.phase);
   const problem = useViewSelector((_, status) => status.problem);
   const unsaved = useViewSelector((_, status) => status.unsaved);
@@ -44,6 +47,13 @@ export function StatusBanner({ canShare = false }: { readonly canShare?: boolean
     return (
       <ErrorBanner title={`${broken.node} has stopped`} problem="Cause:" advice={`${broken.reason}.`}>
         {canShare && <Button onClick={() => openDialog('share')}>Share this run…</Button>}
+      </ErrorBanner>
+    );
+  }
+  if (standInReason !== undefined) {
+    return (
+      <ErrorBanner title="This is a Simulation, which a reload discards" problem={standInReason} advice="">
+        <Button onClick={() => openDialog('new-cluster')}>New cluster…</Button>
       </ErrorBanner>
     );
   }

@@ -5,7 +5,7 @@ import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '../../../../base/cluster
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
-import { isStandIn } from '../../../../lab/browser-session/page-lab';
+import { isStandIn, standInReasonOf } from '../../../../lab/browser-session/page-lab';
 import { pageTokensPerNode } from '../../../../lab/settings/page-tokens';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
@@ -63,7 +63,9 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const [form, setForm] = useState(() => clusterFormOf(lab.config));
   const [hasOwnTokens, setHasOwnTokens] = useState(lab.config.tokensPerNode !== pageTokensPerNode(lab.config.nodes));
   const [seed, setSeed] = useState(String(lab.seed));
-  const [chosenExecutor, setExecutor] = useState<ExecutorName>(lab.executor);
+  const [chosenExecutor, setExecutor] = useState<ExecutorName>(
+    standInReasonOf(lab) === undefined ? lab.executor : 'workers',
+  );
   const [problem, setProblem] = useState<string>();
   const [starting, setStarting] = useState<AbortController>();
   useEffect(() => () => starting?.abort(), [starting]); // closing the dialog cancels the start
