@@ -307,7 +307,10 @@ test('the branch of an Undo from release 2d20365e stays under Runs', async ({ ba
     expect(await read('door:2')).toEqual(['oops']);
 
     await runsButton(page).click();
-    await page.getByRole('menuitem', { name: /^Branch/ }).first().click();
+    await page
+      .getByRole('menuitem', { name: /^Branch/ })
+      .filter({ hasNotText: 'key:18' })
+      .click();
     await expectMatchingRun(page);
     expect([await read('door:2'), await read('lamp:3')]).toEqual([['open'], ['on']]);
 

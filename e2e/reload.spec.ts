@@ -200,6 +200,7 @@ test('a journal that cannot be read is left alone until New cluster replaces it'
     .getByRole('dialog')
     .getByRole('button', { name: /^Create/ })
     .click();
+  await expect(page.getByRole('dialog')).toBeHidden();
   await expect(banner).toBeHidden();
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);

@@ -72,9 +72,18 @@ class KilledLectures {
     await this.open(0);
   }
 
+  /** Reopens with a quota that leaves no room for any disk. Returns the page, unchecked. */
+  async openWithFullDisk(): Promise<Page> {
+    const page = await this.launch(0);
+    const session = await page.context().newCDPSession(page);
+    await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(this.baseURL).origin, quotaSize: 1 });
+    await page.goto('/');
+    return page;
+  }
+
   close = () => this.context?.close();
 
-  private async open(step: number): Promise<Page> {
+  private async launch(step: number): Promise<Page> {
     const { baseURL } = this;
     this.context = await chromium.launchPersistentContext(this.profile, {
       ...pageLaunchOptions(),
@@ -89,7 +98,11 @@ class KilledLectures {
     // The browser may be killed while it loads the worker.
     await this.context.route(/conductor\.worker.*\.js/, (route) => addPrelude(route).catch(() => undefined));
 
-    const page = await this.context.newPage();
+    return this.context.newPage();
+  }
+
+  private async open(step: number): Promise<Page> {
+    const page = await this.launch(step);
     if (this.rounds === 0) {
       await openQuiet(page);
       await createLab(page, CONFIG, { executor: 'workers' });
@@ -148,12 +161,18 @@ async function withLectures(profile: string, baseURL = '', use: (lectures: Kille
   }
 }
 
-test('a browser that is killed while Undo replaces the disks finishes that when it reopens', async ({
+test('a browser that is killed while Undo replaces the disks finishes that once it has room', async ({
   baseURL,
 }, info) => {
-  const outcomes = await withLectures(info.outputPath('profile'), baseURL, (lectures) =>
-    lectures.round(AFTER_ONE_DELETION, stopped),
-  );
+  const outcomes = await withLectures(info.outputPath('profile'), baseURL, async (lectures) => {
+    await lectures.round(AFTER_ONE_DELETION, stopped);
+
+    const page = await lectures.openWithFullDisk();
+    await expect(page.getByRole('alert').filter({ hasText: /Simulation.*no room for the nodes’ disks/ })).toBeVisible();
+    const read = (key: string) => inPage(page, async (lab, given) => (await lab.get(given)).siblings, key);
+    expect([await read('kept-1.'), await read('typo-1.')]).toEqual([[1], []]);
+    await lectures.close();
+  });
   expect(outcomes).toEqual(['after']);
 });
 

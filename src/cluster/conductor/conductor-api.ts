@@ -99,8 +99,8 @@ export interface ConductorPorts {
   readonly nodeStorage?: StoragePorts;
   /** Returns the disk for a cluster's journal. Omitted in environments that never resume a cluster. */
   readonly journalDisk?: (name: string) => Disk;
-  /** Returns the browser's remaining storage quota. If omitted, space is unlimited. */
-  readonly freeBytes?: () => Promise<number>;
+  /** Resolves to whether storage has room for all of these at once. If omitted, space is unlimited. */
+  readonly hasRoomFor?: (contents: readonly Uint8Array[]) => Promise<boolean>;
   readonly clock: WallClock;
   /** Wall-clock time after which an unresponsive node counts as stalled. Default 10 s. */
   readonly stallAfterMs?: number;

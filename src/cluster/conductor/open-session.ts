@@ -4,9 +4,9 @@
 import { labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { type MaybePromise, runSteps } from '../../base/maybe-promise';
-import type { Disk, DiskSession } from '../../storage/disk/disk';
+import { type Disk, type DiskSession, isDiskFull } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
-import type { DiskSummary, Executor } from '../wire/executor';
+import type { DiskSummary, Executor, ReplayOptions } from '../wire/executor';
 import { MAX_DISK_COPY_BYTES, type StoredDisks } from '../wire/handover';
 import type {
   ConductorListeners,
@@ -37,8 +37,8 @@ export interface SessionSetup {
 interface JournalStorage {
   readonly disk: Disk;
   readonly session: DiskSession;
-  readonly executorFor: (cluster: Cluster) => MaybePromise<Executor>;
-  readonly freeBytes: ConductorPorts['freeBytes'];
+  readonly executorFor: (cluster: Cluster, options?: ReplayOptions) => MaybePromise<Executor>;
+  readonly hasRoomFor: ConductorPorts['hasRoomFor'];
   readonly storedDisks: StoredDisks | undefined;
 }
 
@@ -52,7 +52,7 @@ export async function openSession(
   if (sessions !== undefined) return openReplay(cluster, sessions, ports, name, onHistory);
   const nowMs = ports.clock.epochMs();
   const first = { ...cluster, created: nowMs };
-  const executorFor = (one: Cluster): MaybePromise<Executor> => ports.executorFor(one, name);
+  const executorFor: JournalStorage['executorFor'] = (one, replay) => ports.executorFor(one, name, replay);
   const disk = options.transient === true ? undefined : ports.journalDisk?.(name);
   // An in-process cluster does not survive a reload, so it needs no journal.
   const isNeeded = resume !== undefined || cluster.executor === 'workers';
@@ -62,7 +62,7 @@ export async function openSession(
     disk,
     session,
     executorFor,
-    freeBytes: ports.freeBytes,
+    hasRoomFor: ports.hasRoomFor,
     storedDisks: ports.nodeStorage?.disksOf(name),
   };
   return resume === undefined
@@ -140,10 +140,12 @@ async function resumeCluster(
   const isUnfinished = pages !== undefined && pages.standing === undefined && !hasRunUnsaved;
   if (first.executor === 'in-process' || isUnfinished) return createCluster(storage, first);
 
+  const standIn = pages?.standing && (await finishInterruptedRewind(storage, first, pages.standing));
+  if (standIn !== undefined) return standIn;
+
   const executor = await storage.executorFor(first);
   if (pages?.standing !== undefined) {
     const { now, standing: saved } = pages;
-    await finishInterruptedRewind(storage, first.created, saved.session);
     const isLogComplete = runSteps(hasCompleteLog(storage.session, now, saved.session));
     const [disks, hasLog] = await Promise.all([executor.disks(), isLogComplete]);
     const at = Math.max(saved.at, seen?.created === first.created ? seen.at : 0);
@@ -162,16 +164,39 @@ async function resumeCluster(
   return continueCluster(storage, { ...journal, standing, disks, executor });
 }
 
-async function finishInterruptedRewind(storage: JournalStorage, created: number, session: number): Promise<void> {
-  const { session: journal, storedDisks } = storage;
-  if (storedDisks === undefined || !(await journal.readMeta(PENDING_DISKS_KEY))?.length) return;
+const NO_ROOM_FOR_DISKS =
+  'The browser has no room for the nodes’ disks, so this is a copy of the saved cluster. Delete saved runs or free disk space, and then reload.';
 
-  const { applyPendingDisks } = await import('./journal/pending-disks');
-  await applyPendingDisks(journal, { created, session }, storedDisks);
+/** If the disks do not fit into their databases, leaves them pending, and resolves to a Simulation that has their data. */
+async function finishInterruptedRewind(
+  storage: JournalStorage,
+  { created, ...saved }: ClusterPage,
+  standing: ClusterSnapshot,
+): Promise<SessionSetup | undefined> {
+  const { session: journal, storedDisks } = storage;
+  if (storedDisks === undefined || !(await journal.readMeta(PENDING_DISKS_KEY))?.length) return undefined;
+
+  const { applyPendingDisks, rewoundDisksInMemory } = await import('./journal/pending-disks');
+  try {
+    await applyPendingDisks(journal, { created, session: standing.session }, storedDisks);
+    return undefined;
+  } catch (thrown) {
+    if (!isDiskFull(thrown)) throw thrown;
+  }
+
+  const disks = await rewoundDisksInMemory(journal, storedDisks);
+  await journal.close();
+
+  const cluster = { ...saved, executor: 'in-process' } as const;
+  return {
+    opened: { cluster, created, session: standing.session + 1, standInReason: NO_ROOM_FOR_DISKS },
+    run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing },
+    executor: await storage.executorFor(cluster, { diskOf: (node) => disks.get(node) ?? memoryDisk() }),
+  };
 }
 
 /** The disks are copied into the replay log only if this multiple of their size is free, so the nodes keep room. */
-const FREE_SPACE_FACTOR = 10;
+const FREE_SPACE_FACTOR = 4;
 
 interface RecoveredState {
   readonly first: ClusterPage;
@@ -219,9 +244,8 @@ async function startLogFromDiskCopies(
     const { disksTooLargeError, insufficientQuotaError, withCopies } = await import('./journal/initial-disks');
     const copied = await runSteps(withCopies(executor, disks));
     if (copied === undefined) return withoutLog(disksTooLargeError());
-    const bytes = copied.reduce((sum, { copy }) => sum + copy.length, 0);
-    if (bytes * FREE_SPACE_FACTOR > ((await storage.freeBytes?.()) ?? Number.POSITIVE_INFINITY))
-      return withoutLog(insufficientQuotaError());
+    const needed = copied.flatMap(({ copy }) => Array.from({ length: FREE_SPACE_FACTOR }, () => copy));
+    if ((await storage.hasRoomFor?.(needed)) === false) return withoutLog(insufficientQuotaError());
     await runSteps(removeLog(storage.session));
     const from = standing.session + 1;
     return { now: { ...now, from, isLogging: true, logBytes: 0, imports: 0 }, disks: copied, refusal: undefined };

@@ -5,13 +5,7 @@ import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { expectSync, type MaybePromise, runSteps } from '../../base/maybe-promise';
-import {
-  type Disk,
-  type DiskSession,
-  FILE_STORES,
-  totalWriteBytes,
-  writesToDeleteAllFiles,
-} from '../../storage/disk/disk';
+import { type Disk, type DiskSession, FILE_STORES, writesToDeleteAllFiles } from '../../storage/disk/disk';
 import { type CopyableDisk, copyableDisk } from '../../storage/disk/memory-disk';
 import { SwitchableDisk } from '../../storage/disk/switchable-disk';
 import { diskFrom, wholeCopyOf } from '../../storage/import-export/disk-copy';
@@ -19,6 +13,7 @@ import type { Executor, ReplayOptions } from '../wire/executor';
 import type { Handover, NodeDiskCopy } from '../wire/handover';
 import type { ConductorPorts, OpenOptions, Rewind, SessionDisks, StoragePorts } from './conductor-api';
 import type { Driver } from './driver';
+import { encodeDiskCopy } from './journal/initial-disks';
 import { type ClusterPage, HEAD_KEY, Journal } from './journal/journal';
 import { INITIAL_HEAD, type LoggedSession, readJournalRecords } from './journal/journal-pages';
 import { parseJournal } from './journal/parse-journal';
@@ -28,9 +23,6 @@ import type { SessionSetup } from './open-session';
 import { replayEarlierSessions } from './replay/replay-sessions';
 import type { ClusterRun } from './run/cluster-run';
 import { newClusterOptions } from './run/cluster-state';
-
-/** The disks are stored twice during the commit, and the browser needs room of its own. */
-const FREE_SPACE_FACTOR = 3;
 
 export class Rewinder {
   readonly #name: string;
@@ -85,13 +77,16 @@ export class Rewinder {
     if (!run.hash().startsWith(hash))
       throw new LabError('replay-differs', 'The run replays differently, so its earlier state cannot be rebuilt.');
 
-    const bytes = this.#copyDisks().reduce((sum, { copy }) => sum + totalWriteBytes(copy), 0);
-    const [freeBytes = Number.POSITIVE_INFINITY] = await Promise.all([
-      this.#ports.freeBytes?.(),
-      this.#handover.catchUp(),
-    ]);
-    if (bytes * FREE_SPACE_FACTOR > freeBytes)
-      throw new LabError('no-room', 'This browser has too little storage left to rewrite the nodes’ disks.');
+    // The disks are stored twice during the commit. So are the commands, because the page saves the present run.
+    const copies = [wholeCopyOf(this.#memoryJournal.copy()), ...this.#copyDisks().map(({ copy }) => copy)].map(
+      encodeDiskCopy,
+    );
+    const [hasRoom] = await Promise.all([this.#ports.hasRoomFor?.([...copies, ...copies]), this.#handover.catchUp()]);
+    if (hasRoom === false)
+      throw new LabError(
+        'no-room',
+        'This browser has too little storage left to rewrite the nodes’ disks. Delete saved runs or free disk space.',
+      );
   }
 
   /** Stores the replayed state, and continues the run on the workers. REQUIRES: the old conductor is closed. */

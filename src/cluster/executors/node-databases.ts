@@ -7,10 +7,8 @@ import { QUARANTINE_FOLDER } from '../../storage/import-export/quarantine';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import { listDatabases } from '../../storage/indexeddb/list-databases';
 import type { WallClock } from '../wall-clock';
-import type { NodeDiskCopy, StoredDisks } from '../wire/handover';
+import { isSameDisk, type NodeDiskCopy, type NodeDiskName, type StoredDisks } from '../wire/handover';
 import { nodeResourceName } from '../wire/worker-messages';
-
-type DiskName = Omit<NodeDiskCopy, 'copy'>;
 
 export class NodeDatabases implements StoredDisks {
   readonly #lab: string;
@@ -22,7 +20,7 @@ export class NodeDatabases implements StoredDisks {
   }
 
   /** Skips the lab's other databases. Their names start with a dot, which node names cannot. */
-  async list(): Promise<readonly DiskName[]> {
+  async list(): Promise<readonly NodeDiskName[]> {
     const prefix = nodeResourceName(this.#lab, '');
     return (await listDatabases(prefix)).flatMap((database) => {
       const [node = '', folder] = database.slice(prefix.length).split('/');
@@ -32,7 +30,7 @@ export class NodeDatabases implements StoredDisks {
 
   /** Opening a missing database would create it, so a reader checks first. */
   async has(node: NodeId, isQuarantined = false): Promise<boolean> {
-    return (await this.list()).some((disk) => disk.node === node && disk.isQuarantined === isQuarantined);
+    return (await this.list()).some((disk) => isSameDisk(disk, { node, isQuarantined }));
   }
 
   /** Returns a disk of a stopped node. A disk error rejects the call that is using the disk. */
@@ -52,19 +50,17 @@ export class NodeDatabases implements StoredDisks {
     return copies.every((copy) => copy !== undefined) ? copies : undefined;
   }
 
-  async replaceAll(disks: readonly NodeDiskCopy[]): Promise<void> {
-    const old = await this.list();
-    await Promise.all(old.map(({ node, isQuarantined }) => this.diskOf(node, isQuarantined).destroy()));
+  async destroyAllExcept(kept: readonly NodeDiskName[]): Promise<void> {
+    const others = (await this.list()).filter((disk) => !kept.some((each) => isSameDisk(each, disk)));
+    await Promise.all(others.map(({ node, isQuarantined }) => this.diskOf(node, isQuarantined).destroy()));
+  }
 
-    await Promise.all(
-      disks.map(async ({ node, isQuarantined, copy }) => {
-        const session = await this.diskOf(node, isQuarantined).open();
-        try {
-          await session.commit(copy);
-        } finally {
-          await session.close();
-        }
-      }),
-    );
+  async write({ node, isQuarantined, copy }: NodeDiskCopy): Promise<void> {
+    const session = await this.diskOf(node, isQuarantined).open();
+    try {
+      await session.commit(copy);
+    } finally {
+      await session.close();
+    }
   }
 }

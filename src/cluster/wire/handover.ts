@@ -12,19 +12,26 @@ export interface Handover {
   takeOver(): Promise<Executor>;
 }
 
-export interface NodeDiskCopy {
+export interface NodeDiskName {
   readonly node: NodeId;
   /** Whether this is the corrupt disk that the node has set aside. */
   readonly isQuarantined: boolean;
+}
+
+export interface NodeDiskCopy extends NodeDiskName {
   readonly copy: DiskCopy;
 }
+
+export const isSameDisk = (a: NodeDiskName, b: NodeDiskName): boolean =>
+  a.node === b.node && a.isQuarantined === b.isQuarantined;
 
 /** The databases of a cluster's nodes. REQUIRES: no node is running. */
 export interface StoredDisks {
   /** Resolves to undefined if a disk exceeds its equal share of `maxBytes`. */
   copyAll(maxBytes: number): Promise<readonly NodeDiskCopy[] | undefined>;
-  /** Leaves exactly these disks. It is not atomic, but can be repeated after an interruption. */
-  replaceAll(disks: readonly NodeDiskCopy[]): Promise<void>;
+  destroyAllExcept(kept: readonly NodeDiskName[]): Promise<void>;
+  /** Writes a whole disk in one transaction. REQUIRES: that disk is empty. */
+  write(disk: NodeDiskCopy): Promise<void>;
 }
 
 /** The size limit for the copies of all disks at the start of a session, uncompressed. */

@@ -102,7 +102,7 @@ export class Sessions {
           ? this.#crashable(this.#executor, life)
           : new InProcessExecutor({ boot: prepareBoot, ...replay }),
       journalDisk: () => this.#crashable(journal, life),
-      freeBytes: () => Promise.resolve(this.freeBytes),
+      hasRoomFor: async (contents) => contents.reduce((sum, { length }) => sum + length, 0) <= this.freeBytes,
       clock: this.clock,
     };
     return RingLab.open(options, (given, feed) => ConductorService.open(given, feed, ports));

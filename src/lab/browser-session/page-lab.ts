@@ -201,12 +201,12 @@ export function openStandIn(config = FIRST_CLUSTER, seed = DEFAULT_SEED): Promis
   });
 }
 
-async function replaceWithStandIn(config: SettingsInput, seed: number): Promise<RingLab> {
+async function replaceWithStandIn(config: SettingsInput, seed: number, reason?: string): Promise<RingLab> {
   const cluster = { settings: settingsFrom(config, 'in-process'), seed, executor: 'in-process' } as const;
   const lab = await RingLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
 
   await closeOwnedLab(REPLACED);
-  return ownStandIn(lab);
+  return ownStandIn(lab, reason);
 }
 
 /** Releases the stored cluster, so that another tab can open it. */
@@ -221,14 +221,20 @@ function ownStandIn(lab: RingLab, standInReason?: string): RingLab {
 
 export const storedClusterName = (): string => owned?.name ?? DEFAULT_NAME;
 
+export interface RewindFailure {
+  readonly message: string;
+  /** The state that storage has. If it is `unknown`, the cluster could not be opened, and a stand-in runs. */
+  readonly stored: 'old' | 'new' | 'unknown';
+}
+
 export interface Rewound {
   readonly lab: ObservableLab;
-  /** Set if the commit or the hand-over failed. `lab` was then resumed from storage, in the old state or the new one. */
-  readonly failure?: string;
+  /** Set if the commit or the hand-over failed. `lab` was then resumed from storage. */
+  readonly failure?: RewindFailure;
 }
 
 /** Closes `old`, and commits the rewind that `lab` has prepared. Rejects with a LabError if `old` is no longer open. */
-export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Rewound> {
+export function replaceWithRewound(old: RingLab, lab: RingLab): Promise<Rewound> {
   return inTurn(async () => {
     if (old.status().phase === 'closed') {
       await lab.close();
@@ -242,7 +248,7 @@ export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Re
       const rewound =
         name === undefined
           ? { lab: ownStandIn(lab, standInReason) }
-          : await commitOrResume(name, lab, () => continueHistory(lab, old, wasPending));
+          : await commitOrResume(name, old, lab, () => continueHistory(lab, old, wasPending));
       for (const listener of replacedListeners) listener(rewound.lab, true);
       return rewound;
     } finally {
@@ -251,17 +257,35 @@ export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Re
   });
 }
 
-async function commitOrResume(name: string, lab: RingLab, startHistory: () => () => void): Promise<Rewound> {
+async function commitOrResume(
+  name: string,
+  old: RingLab,
+  lab: RingLab,
+  startHistory: () => () => void,
+): Promise<Rewound> {
   try {
     if (lab.executor === 'workers') await lab.commitRewind();
   } catch (thrown) {
     await lab.close();
-    if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
 
-    const resumed = await resumeSavedCluster(name, { speed: 'auto', isPaused: true });
-    return { lab: resumed, failure: thrownMessage(thrown) };
+    const resumed = await resumeOrStandIn(name);
+    const { created } = resumed.opened;
+    const states = { [old.opened.created]: 'old', [lab.opened.created]: 'new' } as const;
+    return { lab: resumed, failure: { message: thrownMessage(thrown), stored: states[created] ?? 'unknown' } };
   }
   return { lab: own(name, lab, startHistory()) };
+}
+
+/** The old lab is closed already, so the page gets a Simulation if the stored cluster does not open. */
+async function resumeOrStandIn(name: string): Promise<RingLab> {
+  const paused: Playback = { speed: 'auto', isPaused: true };
+  try {
+    if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
+    return await resumeSavedCluster(name, paused);
+  } catch (thrown) {
+    const reason = `The saved cluster could not be opened. ${thrownMessage(thrown)}`;
+    return startPlayback(await replaceWithStandIn(FIRST_CLUSTER, DEFAULT_SEED, reason), paused);
+  }
 }
 
 function announceReplacement(lab: ObservableLab): void {

@@ -1,5 +1,6 @@
 // Takes the page's own cluster to another state of its run. A second conductor rebuilds that state while the old lab is
 // still open, so that a failure or a cancellation until then changes nothing.
+import { assert } from '../../base/assert';
 import { LabError } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { ObservableLab } from '../api/lab-api';
@@ -19,6 +20,8 @@ export interface RewindControl {
 
 /** Rejects with a LabError. The new lab is paused, unless the old one ran on demand. REQUIRES: `old` is not playing. */
 export async function rewindPageLab(old: ObservableLab, state: LabState, control: RewindControl): Promise<Rewound> {
+  assert(old instanceof RingLab, 'a tab that only watches cannot rewind');
+
   const { signal, onProgress, beforeCommit } = control;
   const until = endOfRun(state.run);
   const commands = old.commandLog().length;
@@ -45,10 +48,10 @@ export async function rewindPageLab(old: ObservableLab, state: LabState, control
   return replaceWithRewound(old, lab);
 }
 
-function openOptionsFor(old: ObservableLab, { run, source }: LabState): OpenOptions {
+function openOptionsFor(old: RingLab, { run, source }: LabState): OpenOptions {
   const { settings, seed, commands: log, trace: hash } = run;
   const options = { name: storedClusterName(), cluster: { settings, seed, executor: old.executor }, log };
-  if (source === undefined || !(old instanceof RingLab)) return { ...options, transient: true };
+  if (source === undefined) return { ...options, transient: true };
 
   const { sessions, startDisks } = source;
   const { created, session } = old.opened;

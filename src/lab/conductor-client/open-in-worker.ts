@@ -8,6 +8,7 @@ import { WorkerHandover } from '../../cluster/executors/worker-handover';
 import { WorkersExecutor } from '../../cluster/executors/workers-executor';
 import { realClock } from '../../cluster/wall-clock';
 import { journalDatabaseName } from '../../cluster/wire/worker-messages';
+import { hasRoomFor } from '../../storage/indexeddb/free-space';
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import type { Feed } from './conductor-port';
 import { ConductorService } from './conductor-service';
@@ -47,13 +48,6 @@ const portsOf = (spares: SpareWorkers, onBoot?: () => void): ConductorPorts => (
   },
   journalDisk: (lab) =>
     indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),
-  freeBytes,
+  hasRoomFor,
   clock: realClock,
 });
-
-async function freeBytes(): Promise<number> {
-  // navigator.storage is undefined over plain http, and has no estimate() before Safari 17.
-  const storage = navigator.storage as Partial<StorageManager> | undefined;
-  const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await storage?.estimate?.()) ?? {};
-  return quota - usage;
-}

@@ -11,6 +11,7 @@ import {
   rewindSourceOf,
   stateBefore,
 } from '../../lab/browser-session/lab-state';
+import type { RewindFailure } from '../../lab/browser-session/page-lab';
 import { openPageRun } from '../../lab/browser-session/page-run';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
 import { type RewindControl, rewindPageLab } from '../../lab/browser-session/rewind-page-lab';
@@ -41,6 +42,7 @@ import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST } from './undo-
 
 const QUESTION_TOAST = 'undo-question';
 const FAILURE_TOAST = 'undo-failure';
+const FAILURE_MS = 20_000;
 const PROGRESS_DELAY_MS = 1000;
 const PROGRESS_STEPS = 10;
 
@@ -164,7 +166,8 @@ async function changeState(
     if (failure === undefined) return target.action;
 
     toast.dismiss(UNDO_TOAST);
-    toast.error(`${verb} was interrupted, so the cluster was reopened from its disks.`, { description: failure });
+    const shown = { id: FAILURE_TOAST, description: failure.message, duration: FAILURE_MS, closeButton: true };
+    toast.error(failureTitle(verb, target.action, failure), shown);
     return undefined;
   } catch (thrown) {
     const description = thrownMessage(thrown);
@@ -177,6 +180,12 @@ async function changeState(
     allowCommands();
     release();
   }
+}
+
+function failureTitle(verb: 'Undo' | 'Redo', { label }: PastAction, { stored }: RewindFailure): string {
+  if (stored === 'unknown') return `${verb} was interrupted. Reload the page to see whether it was saved.`;
+  if (stored === 'new') return `${verb === 'Undo' ? 'Undone' : 'Redone'}: ${label}. The nodes had to restart.`;
+  return `${verb} of ${label} failed. The nodes have restarted with the data that they had.`;
 }
 
 /** Shows the progress, with a button that cancels, once the work has taken a while. The result takes its place. */
@@ -216,11 +225,16 @@ function reportProgress(verb: string) {
 async function replaceMainLab(old: ObservableLab, target: Target, control: RewindControl) {
   const { lab, failure } = await rewindPageLab(old, target.state, control);
 
-  // After a failure, it is not known which of the two states the disks had.
-  continueWith(old, lab, failure === undefined ? target : { ...target, history: { actions: [] } }, () =>
-    replaceLab(MAIN_RUN, { lab }),
-  );
+  const reached = { ...target, history: failure === undefined ? target.history : historyAfter(failure, old, target) };
+  continueWith(old, lab, reached, () => replaceLab(MAIN_RUN, { lab }));
   return failure;
+}
+
+/** As after a reload, the actions remain, but none can be redone. */
+function historyAfter({ stored }: RewindFailure, old: ObservableLab, target: Target): History {
+  if (stored === 'unknown') return { actions: [] };
+  const { actions, classEnd } = stored === 'new' ? target.history : historyOf(old);
+  return { actions, classEnd };
 }
 
 async function replaceRun(old: ObservableLab, target: Target, control: RewindControl): Promise<undefined> {

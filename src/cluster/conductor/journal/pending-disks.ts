@@ -2,8 +2,9 @@
 // have been copied into the nodes' databases. So a browser that is killed meanwhile only has to repeat the copy.
 import { concatBytes, textOf, utf8 } from '../../../base/bytes';
 import type { NodeId } from '../../../base/ids';
-import { chunkWrites, type DiskSession, type DiskWrite, MAX_CHUNK_BYTES } from '../../../storage/disk/disk';
-import type { NodeDiskCopy, StoredDisks } from '../../wire/handover';
+import { chunkWrites, type Disk, type DiskSession, type DiskWrite, MAX_CHUNK_BYTES } from '../../../storage/disk/disk';
+import { diskFrom } from '../../../storage/import-export/disk-copy';
+import { isSameDisk, type NodeDiskCopy, type NodeDiskName, type StoredDisks } from '../../wire/handover';
 import { decodeDiskCopy, encodeDiskCopy } from './initial-disks';
 import { PENDING_DISKS_KEY } from './journal';
 
@@ -17,7 +18,7 @@ export interface JournalVersion {
 }
 
 interface PendingDisks extends JournalVersion {
-  readonly disks: readonly { readonly node: NodeId; readonly isQuarantined: boolean }[];
+  readonly disks: readonly NodeDiskName[];
 }
 
 export function pendingDiskWrites(version: JournalVersion, disks: readonly NodeDiskCopy[]): DiskWrite[] {
@@ -31,26 +32,67 @@ export function pendingDiskWrites(version: JournalVersion, disks: readonly NodeD
   ];
 }
 
-/** Copies the pending disks into the nodes' databases, and then deletes them. REQUIRES: the journal has a record of them. */
+/**
+ * Copies the pending disks into the nodes' databases, and deletes them from the journal. If this rejects, it can be
+ * repeated. REQUIRES: the journal has a record of them.
+ */
 export async function applyPendingDisks(journal: DiskSession, version: JournalVersion, stored: StoredDisks) {
-  const [record = new Uint8Array(), allFiles] = await Promise.all([
+  const { record, copied, waiting } = await readPendingDisks(journal);
+
+  // A release that knows no rewinds may have run the cluster since. The databases then have newer writes.
+  if (record.created === version.created && record.session === version.session) {
+    await stored.destroyAllExcept(copied);
+    await moveDisks(waiting, journal, stored);
+  } else await journal.commit(waiting.map(deletionOf));
+
+  await journal.commit([{ kind: 'PutMeta', name: PENDING_DISKS_KEY, value: new Uint8Array() }]);
+}
+
+/** Loads the nodes' disks of an unfinished rewind, wherever each is. REQUIRES: the journal has a record of them. */
+export async function rewoundDisksInMemory(journal: DiskSession, stored: StoredDisks): Promise<Map<NodeId, Disk>> {
+  const { copied, waiting } = await readPendingDisks(journal);
+  const databases = (await stored.copyAll(Number.POSITIVE_INFINITY)) ?? [];
+  const disks = [...waiting, ...databases.filter((disk) => copied.some((name) => isSameDisk(name, disk)))];
+  return new Map(disks.filter(({ isQuarantined }) => !isQuarantined).map(({ node, copy }) => [node, diskFrom(copy)]));
+}
+
+interface WaitingDisk extends NodeDiskCopy {
+  readonly file: number;
+}
+
+const deletionOf = ({ file }: WaitingDisk): DiskWrite => ({ kind: 'DeleteFile', store: 'sst', file });
+
+/** A disk whose file is gone has been `copied` into its database. */
+async function readPendingDisks(journal: DiskSession) {
+  const [bytes = new Uint8Array(), files] = await Promise.all([
     journal.readMeta(PENDING_DISKS_KEY),
     journal.listFiles('sst'),
   ]);
-  const pending: PendingDisks = JSON.parse(textOf(record));
-  const files = allFiles.filter(({ file }) => file >= FIRST_FILE);
+  const record: PendingDisks = JSON.parse(textOf(bytes));
 
-  // A release that knows no rewinds may have run the cluster since. The databases then have newer writes.
-  if (pending.created === version.created && pending.session === version.session) {
-    const readDisk = async (name: PendingDisks['disks'][number], i: number): Promise<NodeDiskCopy> => {
-      const chunks = await journal.readChunks('sst', FIRST_FILE + i, 0, (files[i]?.nextChunk ?? 0) - 1);
-      return { ...name, copy: decodeDiskCopy(concatBytes(chunks)) };
-    };
-    await stored.replaceAll(await Promise.all(pending.disks.map(readDisk)));
+  const copied: NodeDiskName[] = [];
+  const waiting: WaitingDisk[] = [];
+  for (const [i, name] of record.disks.entries()) {
+    const stored = files.find(({ file }) => file === FIRST_FILE + i);
+    if (stored === undefined) copied.push(name);
+    else {
+      const chunks = await journal.readChunks('sst', stored.file, 0, stored.nextChunk - 1);
+      waiting.push({ ...name, file: stored.file, copy: decodeDiskCopy(concatBytes(chunks)) });
+    }
   }
+  return { record, copied, waiting };
+}
 
-  await journal.commit([
-    ...files.map(({ file }): DiskWrite => ({ kind: 'DeleteFile', store: 'sst', file })),
-    { kind: 'PutMeta', name: PENDING_DISKS_KEY, value: new Uint8Array() },
-  ]);
+/** If storage is nearly full, the disks that did fit leave the journal, which makes room for the others. */
+async function moveDisks(disks: readonly WaitingDisk[], journal: DiskSession, stored: StoredDisks): Promise<void> {
+  const results = await Promise.allSettled(disks.map((disk) => stored.write(disk)));
+  const written = disks.filter((_, i) => results[i]?.status === 'fulfilled');
+  await journal.commit(written.map(deletionOf));
+
+  const failure = results.find((result) => result.status === 'rejected');
+  if (failure === undefined) return;
+  if (written.length === 0) throw failure.reason;
+
+  const left = disks.filter((disk) => !written.includes(disk));
+  await moveDisks(left, journal, stored);
 }
