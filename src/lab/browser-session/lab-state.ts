@@ -1,9 +1,11 @@
 // The states between which Undo and Redo move a lab.
 import { type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
+import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { RewindSource } from '../../cluster/conductor/conductor-api';
 import { packDiskCopy } from '../../cluster/conductor/journal/initial-disks';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
+import { toTagAndPayload } from '../../protocol/value';
 import type { ObservableLab } from '../api/lab-api';
 import { RingLab } from '../facade/ring-lab';
 import { checkJournal } from '../runs/command-schema';
@@ -85,16 +87,29 @@ export function stateBefore({ run, source }: LabState, { session, from, to, at }
   return { run: { ...shortened, commands, until: at, trace }, source: { ...source, sessions } };
 }
 
-/** This many exchanges of replay-work.ts take about ten seconds to replay and to hand over, on two 2 GHz cores. */
-const SLOW_EXCHANGES = 30_000;
+/** This many rounds of gossip take about ten seconds to replay and to hand over, on two 2 GHz cores. */
+const SLOW_ROUNDS = 30_000;
+/** A request costs more than a round, because it reaches several replicas and their disks, and the story. */
+const ROUNDS_PER_REQUEST = 8;
+const VALUE_BYTES_PER_ROUND = 700;
 
 /** Whether rebuilding the state is likely to take over ten seconds. */
 export function isSlowToRebuild({ run, source }: LabState): boolean {
-  const last = source?.sessions.at(-1);
-  const skippedUs = last?.session === source?.startDisks?.session ? (last?.standing?.at ?? 0) : 0;
-  const skipped = skippedUs === 0 ? 0 : workOf(run.settings, skippedUs / 1000, 0).exchanges;
-  return workOfRun(run).exchanges - skipped > SLOW_EXCHANGES;
+  const sessions = source?.sessions ?? run.sessions ?? [];
+  const last = sessions.at(-1);
+  const startsFromCopies = last !== undefined && last.session === source?.startDisks?.session;
+  const earlier = startsFromCopies ? [] : sessions.slice(0, -1);
+  const commands = [...earlier.flatMap((session) => session.commands), ...run.commands];
+
+  const { exchanges, requests } = workOfRun({ ...run, commands });
+  const skippedUs = startsFromCopies ? (last.standing?.at ?? 0) : 0;
+  const rounds = exchanges - requests - workOf(run.settings, skippedUs / 1000, 0).exchanges;
+  const valueBytes = commands.reduce((sum, logged) => sum + valueBytesOf(logged), 0);
+  return rounds + requests * ROUNDS_PER_REQUEST + valueBytes / VALUE_BYTES_PER_ROUND > SLOW_ROUNDS;
 }
+
+const valueBytesOf = ({ command }: LoggedCommand): number =>
+  command.kind === 'Request' && command.request.op === 'put' ? toTagAndPayload(command.request.value).payloadBytes : 0;
 
 /** Rejects the lab's commands, a program's too, with this message. Returns a function that allows them again. */
 export const refuseCommands = (lab: ObservableLab, message: string): (() => void) =>

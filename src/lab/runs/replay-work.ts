@@ -31,6 +31,8 @@ const NODES_PER_EXCHANGE = 100;
 export interface Work {
   readonly nodes: number;
   readonly labMs: number;
+  /** Is included in `exchanges`. */
+  readonly requests: number;
   readonly exchanges: number;
 }
 
@@ -38,7 +40,7 @@ export interface Work {
 export function workOf(settings: Settings, labMs: number, requests: number): Work {
   const nodes = settings.nodes.length;
   const rounds = nodes * (1 + roundsIn(settings, labMs));
-  return { nodes, labMs, exchanges: requests + rounds * Math.max(1, nodes / NODES_PER_EXCHANGE) };
+  return { nodes, labMs, requests, exchanges: requests + rounds * Math.max(1, nodes / NODES_PER_EXCHANGE) };
 }
 
 export function workOfRun(run: Run): Work {
