@@ -11,7 +11,7 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { replay } from '../src/lab/node-lab';
 import { parseRun } from '../src/lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../src/lab/runs/run-link';
-import { inPage, liveNodes, ringNode, showTab } from './support/lab-page';
+import { client, inPage, liveNodes, ringNode, showTab } from './support/lab-page';
 import { pressShortcut, runsButton } from './support/runs';
 import { logInAgain, storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
@@ -307,15 +307,35 @@ test('the branch of an Undo from release 2d20365e stays under Runs', async ({ ba
     expect(await read('door:2')).toEqual(['oops']);
 
     await runsButton(page).click();
-    await page
-      .getByRole('menuitem', { name: /^Branch/ })
-      .filter({ hasNotText: 'key:18' })
-      .click();
+    await page.getByRole('menuitem', { name: 'My run (continued)' }).click();
     await expectMatchingRun(page);
     expect([await read('door:2'), await read('lamp:3')]).toEqual([['open'], ['on']]);
 
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await expectUndo(page, 'door:2');
+    await close();
+  });
+});
+
+test('the disks that an Undo of release eab4b4f76 rewrote open, with its saved run and its form', async ({
+  baseURL,
+}) => {
+  await withProfile('released/eab4b4f76/profile.tgz', async (profile) => {
+    const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+    await expect(client(page).getByLabel('Key')).toHaveValue('lamp:3');
+    await expect(client(page).getByLabel('Value', { exact: true })).toHaveValue('unsent');
+
+    const values = await inPage(page, async (lab) => {
+      await Promise.all([lab.speed(2), lab.play()]);
+      return Promise.all(['door:2', 'lamp:3', 'desk:4', 'dor:2'].map(async (key) => (await lab.get(key)).siblings));
+    });
+    expect(values).toEqual([['open'], ['on'], [{ by: 'A', days: 2 }], []]);
+    await expectUndo(page, 'door:2');
+
+    await runsButton(page).click();
+    await page.getByRole('menuitem', { name: /^Before Undo of the put of “dor:2”/ }).click();
+    await expectMatchingRun(page);
     await close();
   });
 });

@@ -69,3 +69,39 @@ for (const [freeBytes, message, tag] of [
     expect(await stateOf(page)).toEqual(expected);
   });
 }
+
+/** Makes the conductor's writes to `database` during the commit fail, as if storage had just filled up. */
+function failCommitOf(database: string): void {
+  let isCommitting = false;
+  addEventListener('message', ({ data }) => {
+    isCommitting ||= data.argumentList?.[1]?.value === 'commitRewind';
+  });
+
+  const { put } = IDBObjectStore.prototype;
+  IDBObjectStore.prototype.put = function (...args) {
+    if (isCommitting && this.transaction.db.name.endsWith(database)) throw new DOMException('', 'QuotaExceededError');
+    return put.apply(this, args);
+  };
+}
+
+for (const { database, message, oops, nextUndo } of [
+  { database: '.logbook', message: 'Undo of the put of “oops” failed', oops: 1, nextUndo: 'oops' },
+  { database: 'n2', message: 'Undone: the put of “oops”. The nodes had to restart', oops: 0, nextUndo: 'k0' },
+]) {
+  test(`the cluster reopens if storage fills up while an Undo writes ${database}`, async ({ page }) => {
+    await page.context().route(/conductor\.worker.*\.js/, async (route) => {
+      const response = await route.fetch();
+      const prelude = `(${failCommitOf})(${JSON.stringify(database)});`;
+      await route.fulfill({ response, body: `${prelude}\n${await response.text()}` });
+    });
+    await openQuiet(page);
+    await createLab(page, { nodes: 3 }, { executor: 'workers' });
+    await inPage(page, fill, 1);
+
+    await page.getByRole('button', { name: 'Undo the put of “oops”' }).click();
+    await expect(toast(page).filter({ hasText: message })).toBeVisible();
+    await expect(page.getByRole('button', { name: `Undo the put of “${nextUndo}”` })).toBeVisible();
+    expect(await stateOf(page)).toEqual(['workers', 1, 0, oops]);
+    await page.context().unrouteAll({ behavior: 'ignoreErrors' });
+  });
+}
