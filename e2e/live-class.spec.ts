@@ -48,6 +48,16 @@ type Students = readonly [Page, Page, Page];
 /** Called at each named point where a test may want to inspect the pages. */
 type OnScene = (name: string) => Promise<unknown>;
 
+/** Goes from step 2 to step 1 and back, as slowly as the phones follow. */
+async function stepBackAndReturn(teacher: Page, phone: Page): Promise<void> {
+  await clickButton(teacher, 'Previous step');
+  await waitForText(phone, 'Step 1 of');
+  await expect(async () => {
+    await teacher.keyboard.press('PageDown');
+    await expect(phone.getByText('Step 2 of')).toBeVisible({ timeout: 2000 });
+  }).toPass();
+}
+
 async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene): Promise<void> {
   const bar = classBar(teacher);
   await teacher.evaluate(() => location.assign('#lesson=quorum-overlap/2'));
@@ -57,6 +67,8 @@ async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene)
   await clickButton(cy, 'C. Both');
   await clickButton(cy, 'A. Only Bob');
   await waitForText(bar, '3 of 3 voted');
+  await stepBackAndReturn(teacher, ann);
+  await expect(bar).toContainText('3 of 3 voted');
   await cy.reload();
   await waitForText(cy, 'You voted A.');
   await onScene('poll-open');
@@ -70,6 +82,12 @@ async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene)
   await onScene('poll-answered');
   await clickButton(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
   await waitForText(cy, 'Raise W until');
+  await clickButton(teacher, 'Previous step');
+  await waitForText(ann, 'You voted B. The answer is A.');
+  await stepBackAndReturn(teacher, ann);
+  await expect(ann.getByRole('button', { name: 'C. Both' })).toBeDisabled();
+  await waitForText(bar, /^A\. Only Bob2$/);
+  await clickButton(bar, 'Run the cluster');
 }
 
 async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene): Promise<void> {

@@ -1,4 +1,5 @@
 // Shows the teacher's lesson step and its poll.
+import { choiceIn } from '../classroom/wire/ballot';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Activity, Poll } from '../classroom/wire/schemas';
 import { answerLetter } from '../course/lessons/lesson-text';
@@ -14,7 +15,7 @@ interface LessonViewProps {
 export function renderLesson({ activity, view, isSending, vote }: LessonViewProps): void {
   const { title, step, steps, text, name, poll } = activity;
   const position = `Step ${step} of ${steps}`;
-  const choice = poll !== undefined && view.vote?.poll === poll.id ? view.vote.choice : undefined;
+  const choice = poll && choiceIn(view.vote, poll.id);
   setText('lesson-step', poll === undefined ? position : `${title} · ${position}`);
   setText('lesson-heading', poll?.question ?? title);
   setText('lesson-text', text);

@@ -35,6 +35,7 @@ export class StudentClient {
       isExpectingEvents: () => this.view?.request !== undefined,
     });
     this.#connection.socket.on('state', (state) => this.#mergeIntoView({ state }));
+    this.#connection.socket.on('voted', (vote) => this.#mergeIntoView({ vote }));
     this.#connection.socket.on('response', (response) => this.#mergeIntoView({ response }));
   }
 
@@ -46,15 +47,14 @@ export class StudentClient {
     return this.#connection.problem;
   }
 
-  /** Replaces the student's earlier vote. Resolves once it is stored, or rejects with a RejectedError. */
+  /** Replaces the student's earlier vote in the poll. Resolves once it is stored, or rejects with a RejectedError. */
   async vote(poll: number, choice: number): Promise<void> {
     this.#lastVoteSeq = Math.max(this.#lastVoteSeq, this.view?.vote?.seq ?? 0) + 1;
     const vote = { seq: this.#lastVoteSeq, poll, choice };
     // Send one vote at a time, because the server rejects a vote that is resent after a later one.
     const sent = this.#voting.then(() => this.#connection.call('vote', vote));
     this.#voting = sent.catch(() => undefined);
-    await this.#resyncIfRejected(sent);
-    this.#mergeIntoView({ vote });
+    this.#mergeIntoView({ vote: await this.#resyncIfRejected(sent) });
   }
 
   /** Resolves once the request is stored, or rejects with a RejectedError. The response arrives later, in `view`. */
@@ -68,8 +68,8 @@ export class StudentClient {
   close = (): void => this.#connection.close();
 
   /** Fetches a new snapshot if the call is rejected, because a rejection usually means that `view` is out of date. */
-  async #resyncIfRejected(call: Promise<unknown>): Promise<void> {
-    await call.catch((thrown: unknown) => {
+  #resyncIfRejected<Value>(call: Promise<Value>): Promise<Value> {
+    return call.catch((thrown: unknown) => {
       void this.sync();
       throw thrown;
     });

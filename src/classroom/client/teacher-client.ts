@@ -1,5 +1,7 @@
 // The teacher's client for a live class: publishes the class state and tracks students, votes and cart requests.
+import { choiceIn } from '../wire/ballot';
 import type { Participant, RoomInfo, TeacherCalls, TeacherSnapshot } from '../wire/events';
+import { MAX_POLLS } from '../wire/limits';
 import type { CartResponse, ClassState, Poll } from '../wire/schemas';
 import { Connection, type ConnectionStatus } from './connection';
 import { newerBySequence } from './newest';
@@ -66,17 +68,19 @@ export class TeacherClient {
 
   countVotes({ id, answers }: Poll): number[] {
     const counts = answers.map(() => 0);
-    for (const { vote, isRemoved } of this.#participants.values())
-      if (vote?.poll === id && !isRemoved) counts[vote.choice] = (counts[vote.choice] ?? 0) + 1;
+    for (const { vote, isRemoved } of this.#participants.values()) {
+      const choice = choiceIn(vote, id);
+      if (choice !== undefined && !isRemoved) counts[choice] = (counts[choice] ?? 0) + 1;
+    }
     return counts;
   }
 
   /** Resolves once the server has stored these changes or later ones. Rejects with a RejectedError. */
-  publish(changes: Partial<Omit<ClassState, 'version'>>): Promise<void> {
+  publish(changes: Partial<Omit<ClassState, 'version' | 'closedPolls'>>): Promise<void> {
     const { state } = this;
     if (state === undefined || JSON.stringify(state) === JSON.stringify({ ...state, ...changes }))
       return Promise.resolve();
-    this.state = { ...state, ...changes, version: state.version + 1 };
+    this.state = withClosedPoll({ ...state, ...changes, version: state.version + 1 });
     this.#listeners.onChange?.();
     return this.#sendState();
   }
@@ -130,4 +134,14 @@ export class TeacherClient {
     this.#participants.set(update.number, merged);
     this.#listeners.onParticipant?.(merged);
   }
+}
+
+/** Adds the state's poll to its closed ones, if the votes are revealed. */
+function withClosedPoll(state: ClassState): ClassState {
+  const { activity, closedPolls = [] } = state;
+  if (activity.kind !== 'lesson' || activity.poll?.counts === undefined) return state;
+
+  const { id, correct } = activity.poll;
+  const others = closedPolls.filter((closed) => closed.id !== id);
+  return { ...state, closedPolls: [...others, { id, correct }].slice(-MAX_POLLS) };
 }

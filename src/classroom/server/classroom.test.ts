@@ -227,6 +227,47 @@ describe.each([
     expect(bo.view?.vote?.choice).toBe(1);
   });
 
+  it('keeps the votes of a poll while others are held, also for a teacher who reloads', long, async () => {
+    const { key, teach, join } = await start();
+    const credentials = { secret: randomSecret(), key };
+    const teacher = await teach(credentials);
+    const ann = await join(teacher, 'Ann');
+    const second = pollWithId(3);
+    const voteIn = async (poll: typeof POLL, choice: number) => {
+      await teacher.publish({ activity: lessonWith(poll) });
+      await ann.vote(poll.id, choice);
+    };
+    const tallies = (client: TeacherClient) => [POLL, second].map((poll) => client.countVotes(poll).join(' '));
+
+    await voteIn(POLL, 2);
+    await voteIn(second, 0);
+    await eventually(() => teacher.countVotes(second)).toEqual([1, 0, 0]);
+    expect(tallies(teacher)).toEqual(['0 0 1', '1 0 0']);
+
+    await voteIn(POLL, 1);
+    await teacher.publish({ activity: lessonWith({ ...POLL, counts: [0, 1, 0], correct: 1 }) });
+    await teacher.publish({ activity: OPEN_CART });
+    const reloaded = await teach(credentials);
+    expect(tallies(reloaded)).toEqual(['0 1 0', '1 0 0']);
+    expect(reloaded.state?.closedPolls).toEqual([{ id: POLL.id, correct: 1 }]);
+  });
+
+  it('sends a student’s vote to all of their tabs, and to no other student', long, async () => {
+    const { teach, join, connect } = await start();
+    const teacher = await teach();
+    await teacher.publish({ activity: lessonWith(POLL) });
+    const bo = await join(teacher, 'Bo');
+    const first = await join(teacher, 'Ann');
+    await first.vote(POLL.id, 2);
+    const second = await connect({ token: first.view?.token ?? '' });
+
+    await second.vote(POLL.id, 1);
+    await expect.poll(() => first.view?.vote?.choice, { timeout: 20_000 }).toBe(1);
+    await first.vote(POLL.id, 0);
+    await eventually(() => [second.view?.vote?.choice, teacher.countVotes(POLL)]).toEqual([0, [1, 0, 0]]);
+    expect(bo.view?.vote).toBeUndefined();
+  });
+
   it('executes a student’s request only once, even if it is resent after the teacher freezes input', long, async () => {
     const { key, teach, join, separateNetwork } = await start();
     const executed: unknown[] = [];

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
+import { isLatestVote, withVote } from '../wire/ballot';
 import type { StudentCalls, TeacherCalls } from '../wire/events';
 import { RejectedError } from '../wire/rejections';
 import {
@@ -99,11 +100,13 @@ export function studentHandlers(io: ClassServer, identity: StudentIdentity): Han
         requireActiveStudent(identity),
         room.read(`vote:${number}`),
       ]);
-      if (!isDeepStrictEqual(previous, vote)) checkVote(vote, state);
-      const stored = await room.write(`vote:${number}`, vote.seq, vote);
-      if (!isDeepStrictEqual(stored, vote)) throw new RejectedError('busy'); // another tab voted first
-      teacher.emit('participant', { number, name, vote });
-      return null;
+      if (!isLatestVote(previous, vote)) checkVote(vote, state);
+      const ballot = await room.write(`vote:${number}`, vote.seq, withVote(previous, vote));
+      if (!isLatestVote(ballot, vote)) throw new RejectedError('busy'); // another tab voted first
+
+      teacher.emit('participant', { number, name, vote: ballot });
+      io.to(studentAudience(room, number)).emit('voted', ballot);
+      return ballot;
     }),
 
     request: validatedHandler(requestSchema, async (request) => {

@@ -1,8 +1,9 @@
 // Typed access to the stored fields of one room.
+import type { Ballot } from '../wire/ballot';
 import type { Participant } from '../wire/events';
 import { MAX_JOINS, MAX_STUDENTS } from '../wire/limits';
 import { RejectedError } from '../wire/rejections';
-import type { CartRequest, CartResponse, ClassState, Vote } from '../wire/schemas';
+import type { CartRequest, CartResponse, ClassState } from '../wire/schemas';
 import type { RoomStore } from './room-store';
 
 export interface RoomHeader {
@@ -21,7 +22,7 @@ interface Fields {
   /** The token hash of the student who has this name, by lowercase name. */
   readonly [field: `name:${string}`]: string;
   readonly [field: `student:${number}`]: Pick<Participant, 'name' | 'isRemoved'>;
-  readonly [field: `vote:${number}`]: Vote;
+  readonly [field: `vote:${number}`]: Ballot;
   readonly [field: `request:${number}`]: CartRequest;
   /** The `seq` of the student's last response, stored separately so that snapshots need not read every cart. */
   readonly [field: `answered:${number}`]: number;

@@ -1,5 +1,6 @@
 // The events between the classroom server and its clients. Every event can be repeated or arrive late: each record has
 // a version, and receivers keep the highest.
+import type { Ballot } from './ballot';
 import type { Rejection } from './rejections';
 import type { CartRequest, CartResponse, ClassState, Vote } from './schemas';
 
@@ -9,7 +10,7 @@ export interface Participant {
   readonly number: number;
   readonly name: string;
   readonly isRemoved?: boolean | undefined;
-  readonly vote?: Vote | undefined;
+  readonly vote?: Ballot | undefined;
   /** The student's latest request, unless the server already has the response to it. */
   readonly request?: CartRequest | undefined;
 }
@@ -45,7 +46,7 @@ export interface TeacherCalls {
 
 export interface StudentCalls {
   readonly sync: (input: Record<string, never>) => StudentSnapshot;
-  readonly vote: (vote: Vote) => null;
+  readonly vote: (vote: Vote) => Ballot;
   readonly request: (request: CartRequest) => null;
 }
 
@@ -56,7 +57,8 @@ export interface ServerEvents {
   readonly participant: (update: Participant) => void;
   /** Sent to all students of the room. */
   readonly state: (state: ClassState) => void;
-  /** Sent to one student. */
+  /** Sent to every tab of one student, as is `response`. */
+  readonly voted: (ballot: Ballot) => void;
   readonly response: (response: CartResponse) => void;
   /** The server is about to close the connection, and the client must not reconnect. */
   readonly closed: (reason: Rejection) => void;

@@ -16,6 +16,9 @@ export const TEACHER_RATE = { points: 20_000, duration: 10 } as const;
 /** Limits wrong join codes per address. QR code invitations and tokens are exempt, because they are unguessable. */
 export const GUESS_RATE = { points: 120, duration: 60 } as const;
 
+/** A room remembers this many of a student's votes, and of its closed polls. It forgets the oldest. */
+export const MAX_POLLS = 100;
+
 export const MAX_NAME_LENGTH = 24;
 export const MAX_ITEM_LENGTH = 24;
 export const MAX_CART_ITEMS = 300;

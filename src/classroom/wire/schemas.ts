@@ -1,6 +1,6 @@
 // Schemas of everything that a browser sends to the classroom server. The student page imports only their types.
 import { z } from 'zod';
-import { MAX_ITEM_LENGTH, MAX_JOINS, MAX_LISTED_ITEMS, MAX_NAME_LENGTH } from './limits';
+import { MAX_ITEM_LENGTH, MAX_JOINS, MAX_LISTED_ITEMS, MAX_NAME_LENGTH, MAX_POLLS } from './limits';
 
 /** 128 bits in hex. */
 const secret = z.string().regex(/^[0-9a-f]{32}$/);
@@ -26,6 +26,7 @@ export const authSchema = z.discriminatedUnion('role', [
 ]);
 
 const pollSchema = z.strictObject({
+  /** A question has the same id whenever the teacher returns to it. */
   id: sequence,
   question: z.string().max(2000),
   answers: z.array(z.string().max(1000)).min(2).max(5),
@@ -61,12 +62,17 @@ const activitySchema = z.discriminatedUnion('kind', [
 export const stateSchema = z.strictObject({
   version: sequence,
   activity: activitySchema,
+  /** The polls whose votes were revealed, oldest first, with the answer if that was published too. */
+  closedPolls: z
+    .array(pollSchema.pick({ id: true, correct: true }))
+    .max(MAX_POLLS)
+    .optional(),
   isFrozen: z.boolean(),
   isLocked: z.boolean(),
   hidesText: z.boolean(),
 });
 
-/** A student's vote replaces any with a lower `seq`. */
+/** A student's vote replaces any in the same poll with a lower `seq`. */
 export const voteSchema = z.strictObject({ seq: sequence, poll: sequence, choice: z.int().min(0).max(4) });
 
 /** A student has at most one pending request. Its `seq` is the last response's `seq` plus one. */

@@ -1,5 +1,6 @@
 // The part of a lesson step that students' phones show. The answer and narration are withheld until the step has run.
 
+import { textDigest } from '../../../../base/sha256';
 import type { TeacherClient } from '../../../../classroom/client/teacher-client';
 import type { Activity, Poll } from '../../../../classroom/wire/schemas';
 import type { ActiveLesson } from '../../../session/active-lesson';
@@ -22,24 +23,37 @@ export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient
   };
 }
 
-/** Returns the published poll if it belongs to the lesson's current step. */
-export function publishedPoll({ story, step }: ActiveLesson, { state }: TeacherClient): Poll | undefined {
-  const shown = state?.activity.kind === 'lesson' ? state.activity : undefined;
-  const isSameStep = shown?.title === story.title && shown.step === step + 1;
-  return isSameStep && shown.poll?.question === story.steps[step]?.ask?.question ? shown.poll : undefined;
+/** As many hex digits as a safe integer always holds. */
+const POLL_ID_DIGITS = 13;
+
+/** The question is included because its text can depend on the teacher's moves in an earlier task. */
+function pollIdOf({ text, story, step }: ActiveLesson): number {
+  const { question, answers } = story.steps[step]?.ask ?? {};
+  const digest = textDigest(JSON.stringify([text, step, question, answers]));
+  return 1 + Number.parseInt(digest.slice(0, POLL_ID_DIGITS), 16);
 }
 
-/** A poll can open only before its step plays, and closes when the step starts playing. */
+/** Returns the published poll if it belongs to the lesson's current step. */
+export function publishedPoll(lesson: ActiveLesson, { state }: TeacherClient): Poll | undefined {
+  const poll = state?.activity.kind === 'lesson' ? state.activity.poll : undefined;
+  return poll !== undefined && poll.id === pollIdOf(lesson) ? poll : undefined;
+}
+
+/**
+ * A poll can open only before its step plays, and closes when the step starts playing. When the teacher returns to it,
+ * it is as they left it.
+ */
 function buildPoll(lesson: ActiveLesson, teacher: TeacherClient): Poll | undefined {
   const { ask } = lesson.story.steps[lesson.step] ?? {};
-  const poll = publishedPoll(lesson, teacher);
   if (ask === undefined) return undefined;
-  if (poll === undefined) {
-    const id = (teacher.state?.version ?? 0) + 1;
-    return lesson.phase === 'asking' ? { id, question: ask.question, answers: [...ask.answers] } : undefined;
-  }
-  if (lesson.phase === 'asking' && poll.counts === undefined) return poll;
-  return { ...poll, counts: teacher.countVotes(poll), ...(lesson.phase === 'finished' && { correct: ask.right }) };
+
+  const poll = { id: pollIdOf(lesson), question: ask.question, answers: [...ask.answers] };
+  const closed = teacher.state?.closedPolls?.find(({ id }) => id === poll.id);
+  if (lesson.phase === 'asking' && closed === undefined) return poll;
+
+  const counts = teacher.countVotes(poll);
+  const wasHeld = (closed ?? publishedPoll(lesson, teacher)) !== undefined || counts.some((count) => count > 0);
+  return wasHeld ? { ...poll, counts, correct: lesson.phase === 'finished' ? ask.right : closed?.correct } : undefined;
 }
 
 /** Closes the poll and shows the distribution of votes. */
