@@ -183,7 +183,7 @@ const commandKind = ({ command }: LoggedCommand): string =>
   command.kind === 'Request' ? command.request.op : command.kind;
 
 /** Names no outcome, because editing other steps can change it. */
-function describeGroup([first, ...others]: Group): string {
+export function describeGroup([first, ...others]: Group): string {
   const text = first === undefined ? '' : describeCommand(first.command).slice(0, MAX_DESCRIPTION_LENGTH);
   return others.length === 0 ? `${text}.` : `${text}, and ${others.length} more.`;
 }

@@ -37,6 +37,7 @@ import { clearLastResponses, selectKeyAndFillForm } from '../state/clients';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, replaceLab, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { makeChoice, useUiStore } from '../state/ui-store';
+import { planDraftUndo, redoInDraft } from './draft-undo';
 import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST } from './undo-choice';
 
 const QUESTION_TOAST = 'undo-question';
@@ -50,6 +51,8 @@ interface Target {
   readonly history: History;
   /** Is awaited just before the lab is replaced. If it rejects, nothing changes. */
   readonly save?: () => Promise<void>;
+  /** Is called just before the page gets the lab that has this state. */
+  readonly onReached?: () => void;
 }
 
 const openRunOf = (lab: ObservableLab): OpenRun | undefined => useRuns.getState().runs.find((run) => run.lab === lab);
@@ -63,6 +66,7 @@ export async function undo(lab: ObservableLab, confirm: (() => void) | undefined
   if ('whyNot' in choice) return notify(choice.whyNot);
 
   let description: string | undefined;
+  let draftNote: string | undefined;
   const action = await changeState(lab, 'Undo', async () => {
     // This waits for the commands that are on their way to the log, so the last action is known only afterwards.
     const present = await captureLabState(lab, isStored(lab));
@@ -75,6 +79,11 @@ export async function undo(lab: ObservableLab, confirm: (() => void) | undefined
       return undefined;
     }
 
+    const followInDraft = await planDraftUndo(present, action);
+    const onReached = (): void => {
+      draftNote = followInDraft?.();
+    };
+
     // Consecutive Undos need only the first one's record.
     const isSaved = undoneAction(lab) !== undefined;
     const save = async (): Promise<void> => {
@@ -82,16 +91,16 @@ export async function undo(lab: ObservableLab, confirm: (() => void) | undefined
     };
     const undone = { action, commands: action.from, before: { state: present, history: historyOf(lab) } };
     const history = { ...historyUntil(historyOf(lab), { session: action.session, index: action.from }), undone };
-    return { state, action, history, save };
+    return { state, action, history, save, onReached };
   });
-  if (action !== undefined) notify(`Undone: ${action.label}`, description);
+  if (action !== undefined) notify(`Undone: ${action.label}`, [description, draftNote].join(' ').trim() || undefined);
 }
 
 export async function redo(lab: ObservableLab): Promise<void> {
   const action = await changeState(lab, 'Redo', async () => {
     await lab.traceHash(); // waits for the commands that are on their way to the log
     const undone = undoneAction(lab);
-    return undone && { ...undone.before, action: undone.action };
+    return undone && { ...undone.before, action: undone.action, onReached: () => redoInDraft(undone.before.state) };
   });
   if (action !== undefined) notify(`Redone: ${action.label}`);
 }
@@ -254,11 +263,17 @@ async function replaceRun(old: ObservableLab, target: Target, control: RewindCon
 }
 
 /** Gives the new lab the history and the playback of the old one, and shows the key of the action. */
-function continueWith(old: ObservableLab, lab: ObservableLab, { history, action }: Target, replace: () => void): void {
+function continueWith(
+  old: ObservableLab,
+  lab: ObservableLab,
+  { history, action, onReached }: Target,
+  replace: () => void,
+): void {
   const { speed } = old.status();
   const isPlaying = playbackOf(old).state.clock.choice === 'playing';
   setHistory(lab, history);
   makeChoice(); // a shared run goes on in the view on display
+  onReached?.();
   replace();
 
   // The lab opens paused. It now plays, or with Wait between actions, waits for the next action.

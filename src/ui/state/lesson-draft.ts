@@ -1,5 +1,6 @@
 // The stored draft lesson. The code that validates it is loaded only if there is one, so a student's page never needs it.
 import { z } from 'zod';
+import { create } from 'zustand';
 import { textDigest } from '../../base/sha256';
 import { isEqual, WorkDocument } from './work-document';
 
@@ -15,6 +16,9 @@ export const storedLessonDraft = new WorkDocument<z.output<typeof draftSchema>>(
   },
   merge: (stored, changed, base) => (!stored.isEdited || isEqual(stored.lesson, base.lesson) ? changed : undefined),
 });
+
+/** The id of the run in which the teacher records more actions: a copy of the draft's cluster. */
+export const useRecordingRun = create<string | undefined>()(() => undefined);
 
 /** Whether this browser's draft was previewed as, or opened from, the lesson file `text`. */
 export function isDraftOfThisBrowser(text: string): boolean {

@@ -75,6 +75,12 @@ export function withSource(draft: Draft, run: Run): Draft {
   return { ...draft, sources: [...others, source].slice(-MAX_SOURCES) };
 }
 
+/** Records that the lesson contains only the run's first `count` commands, and ends at `untilUs`. */
+export function withShorterSource(draft: Draft, run: Run, count: number, untilUs: number): Draft {
+  const others = draft.sources.filter((each) => each.count < count || runDigest(run, each.count) !== each.digest);
+  return { ...draft, sources: [...others, { count, digest: runDigest(run, count), untilUs }] };
+}
+
 /** Returns the longest source that the run continues. */
 export const sourceOf = ({ sources }: Draft, run: Run): Source | undefined =>
   sources.toSorted((a, b) => b.count - a.count).find(({ count, digest }) => runDigest(run, count) === digest);

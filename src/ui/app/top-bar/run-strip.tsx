@@ -7,7 +7,7 @@ import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
 import { closeSafely } from '../../features/laboratory/saved-runs/close-and-reopen';
-import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-editor/recording-strip';
+import { RecordingStrip } from '../../features/teaching/lesson-editor/recording-strip';
 import { clockText } from '../../format/numbers';
 import { useReplay, useTakeOverTitle } from '../../playback/rerun-playback';
 import { type ActiveLesson, isLessonFinished } from '../../session/active-lesson';
@@ -15,6 +15,7 @@ import { leaveLesson, returnToLesson } from '../../session/commands';
 import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
+import { useRecordingRun } from '../../state/lesson-draft';
 import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
 import {
   changeRun,

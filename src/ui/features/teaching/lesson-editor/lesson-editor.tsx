@@ -12,6 +12,7 @@ import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { startPlaying } from '../../../playback/store';
 import { leaveLesson, startLesson } from '../../../session/commands';
+import { useRecordingRun } from '../../../state/lesson-draft';
 import { openRun } from '../../../state/open-run';
 import { closeRun, labOf, useRuns } from '../../../state/runs';
 import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog';
@@ -19,7 +20,6 @@ import { lessonHash } from '../../laboratory/sharing/run-names-and-links';
 import { DraftField, MistakeAt, Mistakes } from './draft-field';
 import { DraftStep, textStepButton } from './draft-step';
 import { changeLesson, recordResults, setDraft, undoEdit, useDraft } from './draft-store';
-import { useRecordingRun } from './recording-strip';
 import { type DraftCheck, useDraftCheck } from './use-draft-check';
 
 interface LessonEditorProps {

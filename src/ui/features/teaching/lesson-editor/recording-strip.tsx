@@ -1,16 +1,12 @@
 // The strip above a copy of the draft lesson's cluster, in which the teacher records more actions.
 
 import { X } from 'lucide-react';
-import { create } from 'zustand';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
 import { useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
 import { closeSafely } from '../../laboratory/saved-runs/close-and-reopen';
-
-/** The id of that copy's run. */
-export const useRecordingRun = create<string | undefined>()(() => undefined);
 
 const LastAction = lazyComponent(async () => (await import('./last-action')).LastAction);
 
