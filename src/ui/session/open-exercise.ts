@@ -26,7 +26,7 @@ export interface OpenExercise extends StartedTask {
   /** Number of hints revealed. */
   readonly hints: number;
   readonly check: Check | undefined;
-  /** The best solution saved before this attempt was opened. */
+  /** The shortest solution so far. Unlike `check`, it outlasts an Undo. */
   readonly solution: Solution | undefined;
   /** Index of the alternative settings that the student just picked. Set only while the exercise restarts with them. */
   readonly pendingChoice: number | undefined;
@@ -34,4 +34,4 @@ export interface OpenExercise extends StartedTask {
   readonly isNew: boolean;
 }
 
-export type ExerciseChange = Partial<Pick<OpenExercise, 'hints' | 'check' | 'pendingChoice' | 'isNew'>>;
+export type ExerciseChange = Partial<Pick<OpenExercise, 'hints' | 'check' | 'solution' | 'pendingChoice' | 'isNew'>>;

@@ -13,7 +13,7 @@ import { isUnderWay } from '../../../../trace/facts/request-progress';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
 import { activeExercise, changeExercise } from '../../../session/commands';
-import type { Check, OpenExercise } from '../../../session/open-exercise';
+import type { Check, OpenExercise, Solution } from '../../../session/open-exercise';
 import { labOf } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { pendingText } from './pending-text';
@@ -144,10 +144,18 @@ async function gradeAttempt({ run, task, check }: OpenExercise, work: StudentWor
       signal,
     });
     if (grade === undefined) return;
-    if (isPassed(grade)) await saveSolution({ work, grade }); // save before the card says "Solved"
-    changeExercise(run, { check: { is: 'graded', finding, grade, work } });
+    if (isPassed(grade)) {
+      await saveSolution({ work, grade }); // save before the card says "Solved"
+      keepIfShortest(run, { work, grade });
+    }
+    if (!signal.aborted) changeExercise(run, { check: { is: 'graded', finding, grade, work } });
   } catch (thrown) {
     changeExercise(run, { check: { is: 'failed', reason: thrownMessage(thrown) } });
     throw thrown;
   }
+}
+
+function keepIfShortest(run: string, solution: Solution): void {
+  const best = activeExercise()?.solution;
+  if (best === undefined || countCommands(solution.work) <= countCommands(best.work)) changeExercise(run, { solution });
 }

@@ -233,7 +233,7 @@ function ExerciseButtons({ open, isSolved }: OpenExerciseProps & { readonly isSo
   );
 }
 
-/** A solution from an earlier attempt, which can still be reopened and handed in. */
+/** A solution from an earlier attempt or from before an Undo, which can still be reopened and handed in. */
 function SavedSolution({ work, grade }: Solution) {
   const replay = (): Promise<boolean> =>
     openRun(buildAttemptRun(work, buildSetupRun(work).seed), { name: `${work.task.exercise.title}, solution` });
