@@ -7,14 +7,14 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { SETTLED_AFTER_US } from '../../lab/browser-session/replay-progress';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { currentHash } from '../browser/address';
-import { replayProgressOf, useRuns } from '../state/runs';
+import { type Runs, replayProgressOf, useRuns } from '../state/runs';
 import { useUiStore, type ViewPosition } from '../state/ui-store';
 import { playbackOf } from './store';
 
 /** A recording shows its `title` until the playhead first moves, and its `summary` while the playhead is at its end. */
 type Replay = 'rerun' | 'title' | 'recording' | 'summary';
 
-/** Undefined again when another run is displayed, a rerun reaches the present, or a recording's cluster continues. */
+/** Undefined again when another lab is displayed, a rerun reaches the present, or a recording's cluster continues. */
 export const useReplay = create<Replay | undefined>()(() => undefined);
 
 export const isRecording = (replay: Replay | undefined): boolean => replay !== undefined && replay !== 'rerun';
@@ -76,7 +76,10 @@ let subscriptions: readonly (() => void)[] = [];
 
 function beginReplay(replay: Replay, own: readonly (() => void)[]): void {
   endReplay();
-  subscriptions = [...own, useRuns.subscribe((now, before) => now.shown !== before.shown && endReplay())];
+  const onRunsChange = (now: Runs, before: Runs): void => {
+    if (now.shown !== before.shown || now.rewinds !== before.rewinds) endReplay();
+  };
+  subscriptions = [...own, useRuns.subscribe(onRunsChange)];
   useReplay.setState(replay, true);
 }
 

@@ -5,7 +5,7 @@ import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { Run } from '../../lab/runs/run-file';
 import { IS_EMBED } from '../browser/embedding';
-import { changeRun, labOf, setRunRoute } from '../state/runs';
+import { changeRun, labOf, NOTHING_SAFE, setRunRoute, useRuns } from '../state/runs';
 import type { EffectOf } from './messages';
 
 /** Stays alive between moves, so that a rerun starts at once. */
@@ -45,8 +45,8 @@ export function advanceRunsTo(
 }
 
 /**
- * Saves a lesson's run, or a copy of it, once the user has given it a command. A reload then returns to the run, or to
- * the lesson's step if the run keeps that address.
+ * Saves a lesson's run, or a copy of it, once the user has given it a command or undone one. A reload then returns to
+ * the run, or to the lesson's step if the run keeps that address.
  */
 export function keepFromNextCommand({ run, keepsAddress }: EffectOf<'KeepRun'>): void {
   const lab = labOf(run);
@@ -54,11 +54,17 @@ export function keepFromNextCommand({ run, keepsAddress }: EffectOf<'KeepRun'>):
 
   const safeCommands = lab.commandLog().length;
   const keepIfChanged = (): void => {
-    if (lab.commandLog().length === safeCommands) return;
+    const isReplaced = labOf(run) !== lab;
+    if (!isReplaced && lab.commandLog().length === safeCommands) return;
 
     for (const stop of subscriptions) stop();
-    changeRun(run, { isAutosaved: true, safeCommands });
+    if (labOf(run) === undefined) return;
+    changeRun(run, { isAutosaved: true, safeCommands: isReplaced ? NOTHING_SAFE : safeCommands });
     if (!keepsAddress) setRunRoute(run, '');
   };
-  const subscriptions = [lab.on('events', keepIfChanged), lab.on('status', keepIfChanged)];
+  const subscriptions = [
+    lab.on('events', keepIfChanged),
+    lab.on('status', keepIfChanged),
+    useRuns.subscribe(keepIfChanged),
+  ];
 }

@@ -88,7 +88,10 @@ export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
 
 const sessionOf = (lab: ObservableLab): number => lab.view('cluster').session;
 
-const endOfLog = (lab: ObservableLab): LogPosition => ({ session: sessionOf(lab), index: lab.commandLog().length });
+export const endOfLog = (lab: ObservableLab): LogPosition => ({
+  session: sessionOf(lab),
+  index: lab.commandLog().length,
+});
 
 /** Records the commands that are logged until `work` ends as one action. */
 export async function asOneAction<T>(lab: ObservableLab, label: string, work: () => Promise<T>): Promise<T> {

@@ -57,6 +57,7 @@ export function prepareClientsFor(settings: Settings): void {
 }
 
 // A new cluster starts with its own R and W: those chosen for the old one may not even be allowed.
-useRuns.subscribe(({ mainLab, shown }, before) => {
-  if (before.mainLab !== undefined && mainLab !== before.mainLab && shown === MAIN_RUN) setRequestLevel(undefined);
+useRuns.subscribe(({ mainLab, shown, rewinds }, before) => {
+  const isNewCluster = before.mainLab !== undefined && mainLab !== before.mainLab && rewinds === before.rewinds;
+  if (isNewCluster && shown === MAIN_RUN) setRequestLevel(undefined);
 });

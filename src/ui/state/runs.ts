@@ -6,6 +6,7 @@ import { type LabTime, labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
 import type { PageRun } from '../../lab/browser-session/page-run';
+import { commandText } from '../../lab/runs/command-text';
 import type { Run } from '../../lab/runs/run-file';
 import type { AutosaveRecord } from '../../lab/runs/saved-runs';
 import { currentHash } from '../browser/address';
@@ -52,8 +53,10 @@ export interface OpenRun extends PageRun {
   readonly mergeConclusion?: string | undefined;
   /** For such a replay: a label for each part that the merged value loses or brings back. */
   readonly mergeMarks?: readonly string[] | undefined;
-  /** The run as it was opened, without the commands given since. */
+  /** The run as it was opened, without the commands that were given or undone since. */
   readonly source: Run;
+  /** Set by an Undo: `source` with its undone commands, which a Redo brings back. */
+  readonly wholeSource?: Run;
   readonly origin: Origin;
   /** Whether the commands given to this run are saved. Those of a lesson's steps, exercises, their branches and embeds are not. */
   readonly isAutosaved: boolean;
@@ -150,24 +153,34 @@ export function setMainLab(mainLab: ObservableLab): void {
   }
 }
 
-let replacementListener: ((old: ObservableLab, lab: ObservableLab) => void) | undefined;
+type ReplacementListener = (old: ObservableLab, lab: ObservableLab) => void;
 
-/** Sets the only listener, which is called just before a lab is replaced: the log of views. */
-export function onLabReplacement(listener: (old: ObservableLab, lab: ObservableLab) => void): void {
-  replacementListener = listener;
-}
+const replacementListeners = new Set<ReplacementListener>();
 
-/** Gives a run the lab of an Undo or a Redo. Its branches from a later moment lose their parent. */
+/** Calls the listener just before each Undo or Redo replaces a lab, until the page closes. */
+export const onLabReplacement = (listener: ReplacementListener): void => void replacementListeners.add(listener);
+
+/**
+ * Gives a run the lab of an Undo or a Redo. Its branches from a later moment lose their parent, and no run leads back to
+ * an answer about the old lab.
+ */
 export function replaceLab(id: string, change: Partial<OpenRun> & Pick<OpenRun, 'lab'>): void {
   const { lab } = change;
   const old = labOf(id);
-  if (old !== undefined) replacementListener?.(old, lab);
+  if (old !== undefined) for (const listener of replacementListeners) listener(old, lab);
 
   const changed = (run: OpenRun): OpenRun => {
-    const { fork } = run;
-    if (run.id === id)
-      return { ...run, ...change, fork: fork && { ...fork, at: labTime(Math.min(fork.at, lab.now())) } };
-    return fork?.run === id && fork.at >= lab.now() ? { ...run, fork: undefined } : run;
+    const { fork, origin, source, wholeSource = source } = run;
+    if (run.id === id) {
+      const sources = { wholeSource, source: partPlayedBy(lab, wholeSource) };
+      return { ...run, ...change, ...sources, fork: fork && { ...fork, at: labTime(Math.min(fork.at, lab.now())) } };
+    }
+
+    return {
+      ...run,
+      fork: fork?.run === id && fork.at >= lab.now() ? undefined : fork,
+      origin: origin.run === id ? { ...origin, answer: undefined } : origin,
+    };
   };
 
   useRuns.setState(({ mainLab, runs, rewinds }) => ({
@@ -176,6 +189,21 @@ export function replaceLab(id: string, change: Partial<OpenRun> & Pick<OpenRun, 
     rewinds: rewinds + 1,
   }));
   if (id !== MAIN_RUN && useRuns.getState().shown === id) exposeDisplayedRun(lab);
+}
+
+/** Returns the run up to the first of its commands that the lab lacks. */
+function partPlayedBy(lab: ObservableLab, run: Run): Run {
+  const log = lab.commandLog();
+  const count = run.commands.findIndex(({ at, command }, i) => {
+    const logged = log[i];
+    return logged?.at !== at || commandText(logged.command) !== commandText(command);
+  });
+  const until = run.commands[count]?.at;
+  if (until === undefined) return run;
+
+  const views = run.shown?.views?.filter(({ at }, i) => i === 0 || at < until);
+  const shown = run.shown && { ...run.shown, views };
+  return { ...run, commands: run.commands.slice(0, count), until, trace: undefined, shown };
 }
 
 export const hasUnsavedCommands = ({ lab, safeCommands }: OpenRun): boolean => lab.commandLog().length > safeCommands;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { create } from 'zustand';
 import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
 import { readStored, writeStored } from '../../browser/local-storage';
-import { labOf, MAIN_RUN, type Runs, useRuns } from '../../state/runs';
+import { labOf, MAIN_RUN, onLabReplacement, type Runs, useRuns } from '../../state/runs';
 
 const STORED_KEY = 'ringside.debugged-key';
 
@@ -21,8 +21,8 @@ const storedSchema = z.object({
 });
 
 export interface ClusterConflict extends z.output<typeof storedSchema> {
-  /** The run and its lab. Undefined after a reload. */
-  readonly source?: { readonly run: string; readonly lab: ObservableLab };
+  /** The run and its lab. Undefined after a reload or an Undo. */
+  readonly source?: { readonly run: string; readonly lab: ObservableLab } | undefined;
   /** The debugger's form came from this conflict while it has this generation. */
   readonly generation: number;
 }
@@ -36,6 +36,11 @@ interface ClusterConflictState {
 }
 
 export const useClusterConflict = create<ClusterConflictState>()(() => ({}));
+
+onLabReplacement((old) => {
+  const { conflict } = useClusterConflict.getState();
+  if (conflict?.source?.lab === old) useClusterConflict.setState({ conflict: { ...conflict, source: undefined } });
+});
 
 export function setClusterConflict(conflict: ClusterConflict): void {
   useClusterConflict.setState({ conflict, result: undefined });
@@ -73,7 +78,7 @@ export function debuggedResult(
   const debuggedLab = conflict.source?.lab ?? labOf(runOf(conflict, useRuns.getState()) ?? '');
   if (debuggedLab !== lab) return undefined;
 
-  // A reload may have started a new cluster, which numbers its versions from the start again.
+  // After an Undo, or a reload that has started a new cluster, other versions can have the same ids.
   const hasSameIds = ids.length === conflict.sides.length && conflict.sides.every(({ id }) => ids.includes(id));
   const hasSameValues =
     conflict.source !== undefined || values.every((one) => conflict.values.includes(JSON.stringify(one)));

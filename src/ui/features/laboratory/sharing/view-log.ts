@@ -7,6 +7,7 @@ import { WatchedLab } from '../../../../lab/tabs/watched-lab';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { recordedViewOf } from '../../../playback/narrated';
 import { playbackOf } from '../../../playback/store';
+import { endOfLog, isBefore } from '../../../state/action-history';
 import { labOf, onLabReplacement, replayProgressOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
@@ -17,6 +18,8 @@ const STORAGE_KEY = 'ringside.views';
 const MAX_GLANCE_MS = 10_000;
 /** A view in which the user or a program has stepped a paused lab this far was watched, however briefly. */
 const MIN_STEPPED_US = 1_000_000;
+/** A Redo beyond this many in a row keeps the present views. */
+const MAX_REDOS = 50;
 
 interface ViewLog {
   readonly views: readonly ViewChange[];
@@ -31,9 +34,17 @@ const logOf = (lab: ObservableLab): ViewLog => getOrInsert(logs, lab, () => ({ v
 /** Returns the views that were open in the lab, oldest first. There is at least one. */
 export const viewsOf = (lab: ObservableLab): readonly ViewChange[] => logOf(lab).views;
 
-/** Gives the lab of an Undo or a Redo the views that `old` had until then. */
+/** The views from before each of the Undos that led to a lab, oldest first. */
+const beforeUndos = new WeakMap<ObservableLab, readonly (readonly ViewChange[])[]>();
+
+/** Gives the lab of an Undo the views that `old` had until then, and the lab of a Redo those from before that Undo. */
 function continueViews(old: ObservableLab, lab: ObservableLab): void {
-  const views = viewsOf(old).filter(({ at }, i) => i === 0 || at < lab.now());
+  const earlier = beforeUndos.get(old) ?? [];
+  const isRedo = isBefore(endOfLog(old), endOfLog(lab));
+  beforeUndos.set(lab, isRedo ? earlier.slice(0, -1) : [...earlier, viewsOf(old)].slice(-MAX_REDOS));
+
+  const restored = isRedo ? earlier.at(-1) : undefined;
+  const views = restored ?? viewsOf(old).filter(({ at }, i) => i === 0 || at < lab.now());
   logs.set(lab, { views });
   if (old === useRuns.getState().mainLab && lab.executor === 'workers') writeStored(STORAGE_KEY, views);
 }
