@@ -2,11 +2,11 @@
 // any point leaves the old cluster or the new one, never a mixture.
 
 import { labTime } from '../../base/ids';
-import { type LabError, thrownMessage } from '../../base/lab-error';
+import { LabError } from '../../base/lab-error';
 import { type MaybePromise, runSteps } from '../../base/maybe-promise';
-import type { Disk, DiskSession } from '../../storage/disk/disk';
+import { type Disk, type DiskSession, isDiskFull } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
-import type { DiskSummary, Executor } from '../wire/executor';
+import type { DiskSummary, Executor, ReplayOptions } from '../wire/executor';
 import { MAX_DISK_COPY_BYTES, type StoredDisks } from '../wire/handover';
 import type {
   ConductorListeners,
@@ -37,8 +37,8 @@ export interface SessionSetup {
 interface JournalStorage {
   readonly disk: Disk;
   readonly session: DiskSession;
-  readonly executorFor: (cluster: Cluster) => MaybePromise<Executor>;
-  readonly freeBytes: ConductorPorts['freeBytes'];
+  readonly executorFor: (cluster: Cluster, options?: ReplayOptions) => MaybePromise<Executor>;
+  readonly hasRoomFor: ConductorPorts['hasRoomFor'];
   readonly storedDisks: StoredDisks | undefined;
 }
 
@@ -52,7 +52,7 @@ export async function openSession(
   if (sessions !== undefined) return openReplay(cluster, sessions, ports, name, onHistory);
   const nowMs = ports.clock.epochMs();
   const first = { ...cluster, created: nowMs };
-  const executorFor = (one: Cluster): MaybePromise<Executor> => ports.executorFor(one, name);
+  const executorFor: JournalStorage['executorFor'] = (one, replay) => ports.executorFor(one, name, replay);
   const disk = options.transient === true ? undefined : ports.journalDisk?.(name);
   // An in-process cluster does not survive a reload, so it needs no journal.
   const isNeeded = resume !== undefined || cluster.executor === 'workers';
@@ -62,7 +62,7 @@ export async function openSession(
     disk,
     session,
     executorFor,
-    freeBytes: ports.freeBytes,
+    hasRoomFor: ports.hasRoomFor,
     storedDisks: ports.nodeStorage?.disksOf(name),
   };
   return resume === undefined
@@ -81,7 +81,7 @@ async function openReplay(
   const { replayEarlierSessions } = await import('./replay/replay-sessions');
   const executorFor: SessionReplayPorts['executorFor'] = (replay) => ports.executorFor(cluster, name, replay);
   const { session = 1, standing } = sessions.at(-1) ?? {};
-  const opened = { cluster, created: ports.clock.epochMs(), session, unreadable: undefined };
+  const opened = { cluster, created: ports.clock.epochMs(), session };
   const events: SessionReplayPorts['events'] = (_session, batch) => onHistory?.(batch, opened);
   const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events }));
   return {
@@ -100,7 +100,7 @@ async function openIfPossible(disk: Disk | undefined): Promise<DiskSession | und
 }
 
 const inMemorySession = ({ created, ...cluster }: ClusterPage, executor: Executor): SessionSetup => ({
-  opened: { cluster, created, session: 1, unreadable: undefined },
+  opened: { cluster, created, session: 1 },
   run: newClusterOptions(cluster.settings, cluster.seed, true),
   executor,
 });
@@ -125,12 +125,14 @@ async function createCluster(
 }
 
 async function resumeCluster(
-  found: JournalStorage,
+  storage: JournalStorage,
   defaults: ClusterPage,
   resume: ResumeOptions,
   fallbackIncarnation: number,
 ): Promise<SessionSetup> {
-  const { storage, pages, unreadable = resume.unreadable } = await readJournal(found);
+  const { pages, problem } = await readJournal(storage.session, resume);
+  if (problem !== undefined) return standInForUnreadable(storage, defaults, problem);
+
   const { earlier, seen } = resume;
   const first = pages?.first ?? { ...defaults, ...earlier?.cluster };
   // Without a snapshot, the cluster's replacement was interrupted, unless it ran and every write of its journal failed.
@@ -138,15 +140,17 @@ async function resumeCluster(
   const isUnfinished = pages !== undefined && pages.standing === undefined && !hasRunUnsaved;
   if (first.executor === 'in-process' || isUnfinished) return createCluster(storage, first);
 
+  const standIn = pages?.standing && (await finishInterruptedRewind(storage, first, pages.standing));
+  if (standIn !== undefined) return standIn;
+
   const executor = await storage.executorFor(first);
   if (pages?.standing !== undefined) {
     const { now, standing: saved } = pages;
-    await finishInterruptedRewind(storage, first.created, saved.session);
     const isLogComplete = runSteps(hasCompleteLog(storage.session, now, saved.session));
     const [disks, hasLog] = await Promise.all([executor.disks(), isLogComplete]);
     const at = Math.max(saved.at, seen?.created === first.created ? seen.at : 0);
     const standing = reconcileSnapshot(first.settings, { ...saved, at: labTime(at) }, disks, undefined);
-    return continueCluster(storage, { first, now, hasLog, standing, disks, executor, unreadable });
+    return continueCluster(storage, { first, now, hasLog, standing, disks, executor });
   }
 
   const disks = await executor.disks();
@@ -157,19 +161,42 @@ async function resumeCluster(
   const saved = earlier?.standing ?? defaultSnapshot(settings);
   const standing = reconcileSnapshot(settings, saved, disks, fallbackIncarnation);
   const journal = { first: { ...first, settings }, now: INITIAL_HEAD, hasLog: false };
-  return continueCluster(storage, { ...journal, standing, disks, executor, unreadable });
+  return continueCluster(storage, { ...journal, standing, disks, executor });
 }
 
-async function finishInterruptedRewind(storage: JournalStorage, created: number, session: number): Promise<void> {
-  const { session: journal, storedDisks } = storage;
-  if (storedDisks === undefined || !(await journal.readMeta(PENDING_DISKS_KEY))?.length) return;
+const NO_ROOM_FOR_DISKS =
+  'The browser has no room for the nodes’ disks, so this is a copy of the saved cluster. Delete saved runs or free disk space, and then reload.';
 
-  const { applyPendingDisks } = await import('./journal/pending-disks');
-  await applyPendingDisks(journal, { created, session }, storedDisks);
+/** If the disks do not fit into their databases, leaves them pending, and resolves to a Simulation that has their data. */
+async function finishInterruptedRewind(
+  storage: JournalStorage,
+  { created, ...saved }: ClusterPage,
+  standing: ClusterSnapshot,
+): Promise<SessionSetup | undefined> {
+  const { session: journal, storedDisks } = storage;
+  if (storedDisks === undefined || !(await journal.readMeta(PENDING_DISKS_KEY))?.length) return undefined;
+
+  const { applyPendingDisks, rewoundDisksInMemory } = await import('./journal/pending-disks');
+  try {
+    await applyPendingDisks(journal, { created, session: standing.session }, storedDisks);
+    return undefined;
+  } catch (thrown) {
+    if (!isDiskFull(thrown)) throw thrown;
+  }
+
+  const disks = await rewoundDisksInMemory(journal, storedDisks);
+  await journal.close();
+
+  const cluster = { ...saved, executor: 'in-process' } as const;
+  return {
+    opened: { cluster, created, session: standing.session + 1, standInReason: NO_ROOM_FOR_DISKS },
+    run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing },
+    executor: await storage.executorFor(cluster, { diskOf: (node) => disks.get(node) ?? memoryDisk() }),
+  };
 }
 
 /** The disks are copied into the replay log only if this multiple of their size is free, so the nodes keep room. */
-const FREE_SPACE_FACTOR = 10;
+const FREE_SPACE_FACTOR = 4;
 
 interface RecoveredState {
   readonly first: ClusterPage;
@@ -179,11 +206,10 @@ interface RecoveredState {
   readonly standing: ClusterSnapshot;
   readonly disks: readonly DiskSummary[];
   readonly executor: Executor;
-  readonly unreadable: string | undefined;
 }
 
 async function continueCluster(storage: JournalStorage, recovered: RecoveredState): Promise<SessionSetup> {
-  const { first, standing, executor, unreadable } = recovered;
+  const { first, standing, executor } = recovered;
   const { created, ...cluster } = first;
   const session = standing.session + 1;
   const { now, disks, refusal } = recovered.hasLog
@@ -194,7 +220,7 @@ async function continueCluster(storage: JournalStorage, recovered: RecoveredStat
   // A disk error is reported when its node starts.
   const copies = await storage.storedDisks?.copyAll(MAX_DISK_COPY_BYTES).catch(() => undefined);
   return {
-    opened: { cluster, created, session, unreadable },
+    opened: { cluster, created, session },
     run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing, journal },
     executor,
     startDisks: copies && { session, disks: copies },
@@ -218,9 +244,8 @@ async function startLogFromDiskCopies(
     const { disksTooLargeError, insufficientQuotaError, withCopies } = await import('./journal/initial-disks');
     const copied = await runSteps(withCopies(executor, disks));
     if (copied === undefined) return withoutLog(disksTooLargeError());
-    const bytes = copied.reduce((sum, { copy }) => sum + copy.length, 0);
-    if (bytes * FREE_SPACE_FACTOR > ((await storage.freeBytes?.()) ?? Number.POSITIVE_INFINITY))
-      return withoutLog(insufficientQuotaError());
+    const needed = copied.flatMap(({ copy }) => Array.from({ length: FREE_SPACE_FACTOR }, () => copy));
+    if ((await storage.hasRoomFor?.(needed)) === false) return withoutLog(insufficientQuotaError());
     await runSteps(removeLog(storage.session));
     const from = standing.session + 1;
     return { now: { ...now, from, isLogging: true, logBytes: 0, imports: 0 }, disks: copied, refusal: undefined };
@@ -229,22 +254,35 @@ async function startLogFromDiskCopies(
   }
 }
 
+/** Has neither field if no cluster is stored. */
 interface JournalContents {
-  readonly storage: JournalStorage;
-  readonly pages: JournalPages | undefined;
-  readonly unreadable: string | undefined;
+  readonly pages?: JournalPages;
+  /** Why the stored cluster cannot be read. */
+  readonly problem?: string;
 }
 
-// An unreadable journal is deleted, and the cluster resumes from the nodes' disks alone.
-async function readJournal(storage: JournalStorage): Promise<JournalContents> {
-  const stored = await runSteps(readJournalRecords(storage.session));
-  if (stored === undefined) return { storage, pages: undefined, unreadable: undefined };
+async function readJournal(session: DiskSession, { isUnreadable }: ResumeOptions): Promise<JournalContents> {
+  const stored = await runSteps(readJournalRecords(session));
+  if (stored === undefined) return isUnreadable ? { problem: 'Its record in local storage is invalid.' } : {};
+
   const { parseJournal } = await import('./journal/parse-journal');
   try {
-    return { storage, pages: parseJournal(stored), unreadable: undefined };
+    return { pages: parseJournal(stored) };
   } catch (thrown) {
-    await storage.disk.destroy();
-    const session = await storage.disk.open();
-    return { storage: { ...storage, session }, pages: undefined, unreadable: thrownMessage(thrown) };
+    return { problem: thrown instanceof LabError ? thrown.message : 'Its journal is invalid.' };
   }
+}
+
+/** Leaves the journal and the disks alone, because a later release may have written them and can still read them. */
+async function standInForUnreadable(
+  storage: JournalStorage,
+  defaults: ClusterPage,
+  problem: string,
+): Promise<SessionSetup> {
+  await storage.session.close();
+
+  const first = { ...defaults, executor: 'in-process' } as const;
+  const setup = inMemorySession(first, await storage.executorFor(first));
+  const standInReason = `The saved cluster cannot be read, so it is left as it is. ${problem} If a newer Ringside saved it, open it there.`;
+  return { ...setup, opened: { ...setup.opened, standInReason } };
 }

@@ -65,6 +65,8 @@ interface OwnedLab {
   readonly lab: RingLab;
   /** The stored cluster's name. Undefined for a stand-in, which stores nothing. */
   readonly name: string | undefined;
+  /** Why a stand-in runs, unless the user chose it. */
+  readonly standInReason?: string | undefined;
   /** Watching tabs are not notified if the lab `isRewound`, because they will get the new one. */
   readonly detach: (isRewound: boolean) => void;
 }
@@ -86,6 +88,10 @@ export function onLabReplaced(listener: ReplacedListener): () => void {
 /** Whether the lab is a Simulation that runs in place of the stored cluster. */
 export const isStandIn = (lab: ObservableLab | undefined): boolean =>
   owned !== undefined && owned.lab === lab && owned.name === undefined;
+
+/** Says why the stored cluster is not open, if the lab has taken its place although the user did not ask for that. */
+export const standInReasonOf = (lab: ObservableLab): string | undefined =>
+  owned?.lab === lab ? owned.standInReason : undefined;
 
 /** Points `window.ringside` at the displayed run, or back at the page's own cluster. */
 export function exposeDisplayedRun(run: ObservableLab | undefined): void {
@@ -161,7 +167,7 @@ function resumeOrWait(name: string, playback?: Playback): Promise<PageLab> {
   return inTurn(async () => {
     if (lock?.name !== name) return ownedByOtherTab(name); // a third tab has taken over meanwhile
     try {
-      return { state: 'open', ...(await resumeSavedCluster(name, playback)) };
+      return { state: 'open', lab: await resumeSavedCluster(name, playback), notice: undefined };
     } catch (thrown) {
       if (!(thrown instanceof LabError && thrown.code === 'disk-locked')) throw thrown;
       return waitForDisks(name, whenDisksReleased(nodeResourceName(name, '')), playback);
@@ -195,47 +201,54 @@ export function openStandIn(config = FIRST_CLUSTER, seed = DEFAULT_SEED): Promis
   });
 }
 
-async function replaceWithStandIn(config: SettingsInput, seed: number): Promise<RingLab> {
+async function replaceWithStandIn(config: SettingsInput, seed: number, reason?: string): Promise<RingLab> {
   const cluster = { settings: settingsFrom(config, 'in-process'), seed, executor: 'in-process' } as const;
   const lab = await RingLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
 
   await closeOwnedLab(REPLACED);
+  return ownStandIn(lab, reason);
+}
+
+/** Releases the stored cluster, so that another tab can open it. */
+function ownStandIn(lab: RingLab, standInReason?: string): RingLab {
   lock?.lock.release();
   lock = undefined;
 
-  return ownStandIn(lab);
-}
-
-function ownStandIn(lab: RingLab): RingLab {
-  owned = { lab, name: undefined, detach: () => undefined };
+  owned = { lab, name: undefined, standInReason, detach: () => undefined };
   if (displayedRun === undefined) exposeGlobally(lab);
   return lab;
 }
 
 export const storedClusterName = (): string => owned?.name ?? DEFAULT_NAME;
 
+export interface RewindFailure {
+  readonly message: string;
+  /** The state that storage has. If it is `unknown`, the cluster could not be opened, and a stand-in runs. */
+  readonly stored: 'old' | 'new' | 'unknown';
+}
+
 export interface Rewound {
   readonly lab: ObservableLab;
-  /** Set if the commit or the hand-over failed. `lab` was then resumed from storage, in the old state or the new one. */
-  readonly failure?: string;
+  /** Set if the commit or the hand-over failed. `lab` was then resumed from storage. */
+  readonly failure?: RewindFailure;
 }
 
 /** Closes `old`, and commits the rewind that `lab` has prepared. Rejects with a LabError if `old` is no longer open. */
-export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Rewound> {
+export function replaceWithRewound(old: RingLab, lab: RingLab): Promise<Rewound> {
   return inTurn(async () => {
     if (old.status().phase === 'closed') {
       await lab.close();
       throw new LabError('closed', old.status().problem ?? REPLACED);
     }
 
-    const name = owned?.name;
+    const { name, standInReason } = owned ?? {};
     const wasPending = pendingHistory(old) !== undefined;
     await closeOwnedLab(REWOUND, true);
     try {
       const rewound =
         name === undefined
-          ? { lab: ownStandIn(lab) }
-          : await commitOrResume(name, lab, () => continueHistory(lab, old, wasPending));
+          ? { lab: ownStandIn(lab, standInReason) }
+          : await commitOrResume(name, old, lab, () => continueHistory(lab, old, wasPending));
       for (const listener of replacedListeners) listener(rewound.lab, true);
       return rewound;
     } finally {
@@ -244,17 +257,35 @@ export function replaceWithRewound(old: ObservableLab, lab: RingLab): Promise<Re
   });
 }
 
-async function commitOrResume(name: string, lab: RingLab, startHistory: () => () => void): Promise<Rewound> {
+async function commitOrResume(
+  name: string,
+  old: RingLab,
+  lab: RingLab,
+  startHistory: () => () => void,
+): Promise<Rewound> {
   try {
     if (lab.executor === 'workers') await lab.commitRewind();
   } catch (thrown) {
     await lab.close();
-    if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
 
-    const resumed = await resumeSavedCluster(name, { speed: 'auto', isPaused: true });
-    return { lab: resumed.lab, failure: thrownMessage(thrown) };
+    const resumed = await resumeOrStandIn(name);
+    const { created } = resumed.opened;
+    const states = { [old.opened.created]: 'old', [lab.opened.created]: 'new' } as const;
+    return { lab: resumed, failure: { message: thrownMessage(thrown), stored: states[created] ?? 'unknown' } };
   }
   return { lab: own(name, lab, startHistory()) };
+}
+
+/** The old lab is closed already, so the page gets a Simulation if the stored cluster does not open. */
+async function resumeOrStandIn(name: string): Promise<RingLab> {
+  const paused: Playback = { speed: 'auto', isPaused: true };
+  try {
+    if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
+    return await resumeSavedCluster(name, paused);
+  } catch (thrown) {
+    const reason = `The saved cluster could not be opened. ${thrownMessage(thrown)}`;
+    return startPlayback(await replaceWithStandIn(FIRST_CLUSTER, DEFAULT_SEED, reason), paused);
+  }
 }
 
 function announceReplacement(lab: ObservableLab): void {
@@ -350,7 +381,7 @@ async function handleLockLost(name: string): Promise<void> {
   await whenVisible();
   await inTurn(async () => {
     if (owned !== undefined || !(await takeLock(name, false))) return;
-    const { lab } = await resumeSavedCluster(name);
+    const lab = await resumeSavedCluster(name);
     for (const listener of replacedListeners) listener(lab);
   });
 }
@@ -361,27 +392,18 @@ async function startPlayback(lab: RingLab, { speed, isPaused }: Playback): Promi
   return lab;
 }
 
-async function resumeSavedCluster(
-  name: string,
-  playback = AUTOPLAY,
-): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const resume = loadResumeState(name);
-  // The release that left an unreadable record placed its keys with the protocol's defaults.
-  const config = resume.unreadable === undefined ? FIRST_CLUSTER : {};
-  const cluster = { settings: settingsFrom(config, 'workers'), seed: DEFAULT_SEED, executor: 'workers' } as const;
-  const lab = await openOwnedLab({ name, cluster, resume });
-  await startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
-
-  const { unreadable } = lab.opened;
-  const notice =
-    unreadable === undefined
-      ? undefined
-      : `The saved cluster state cannot be read (${unreadable}). The default cluster is running on the existing disks.`;
-  return { lab, notice };
+/** Resolves to a stand-in if the stored cluster must be left alone. */
+async function resumeSavedCluster(name: string, playback = AUTOPLAY): Promise<RingLab> {
+  const settings = settingsFrom(FIRST_CLUSTER, 'workers');
+  const cluster = { settings, seed: DEFAULT_SEED, executor: 'workers' } as const;
+  const lab = await openOwnedLab({ name, cluster, resume: loadResumeState(name) });
+  return startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
 }
 
 async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<RingLab> {
   const lab = started ?? (await RingLab.open(options, openWorkerConductor));
+  if (lab.opened.standInReason !== undefined) return ownStandIn(lab, lab.opened.standInReason);
+
   removeLegacyRecord(options.name);
   return own(options.name, lab, restoreHistory(lab));
 }
