@@ -54,7 +54,7 @@ interface Target {
   /** Is awaited just before the lab is replaced. If it rejects, nothing changes. */
   readonly save?: () => Promise<void>;
   /** Is called just before the page gets the lab that has this state. */
-  readonly onReached?: () => void;
+  readonly onReached?: (() => void) | undefined;
 }
 
 const openRunOf = (lab: ObservableLab): OpenRun | undefined => useRuns.getState().runs.find((run) => run.lab === lab);
@@ -234,8 +234,9 @@ function reportProgress(verb: string) {
 async function replaceMainLab(old: ObservableLab, target: Target, control: RewindControl) {
   const { lab, failure } = await rewindPageLab(old, target.state, control);
 
-  const reached = { ...target, history: failure === undefined ? target.history : historyAfter(failure, old, target) };
-  continueWith(old, lab, reached, () => replaceLab(MAIN_RUN, { lab }));
+  const history = failure === undefined ? target.history : historyAfter(failure, old, target);
+  const onReached = failure?.stored === 'old' ? undefined : target.onReached;
+  continueWith(old, lab, { ...target, history, onReached }, () => replaceLab(MAIN_RUN, { lab }));
   return failure;
 }
 

@@ -88,7 +88,7 @@ export const isBefore = (a: LogPosition, b: LogPosition): boolean =>
 
 const sessionOf = (lab: ObservableLab): number => lab.view('cluster').session;
 
-export const endOfLog = (lab: ObservableLab): LogPosition => ({
+const endOfLog = (lab: ObservableLab): LogPosition => ({
   session: sessionOf(lab),
   index: lab.commandLog().length,
 });

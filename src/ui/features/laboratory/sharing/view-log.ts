@@ -7,7 +7,7 @@ import { WatchedLab } from '../../../../lab/tabs/watched-lab';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { recordedViewOf } from '../../../playback/narrated';
 import { playbackOf } from '../../../playback/store';
-import { endOfLog, isBefore } from '../../../state/action-history';
+import { historyOf } from '../../../state/action-history';
 import { labOf, onLabReplacement, replayProgressOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
@@ -40,7 +40,7 @@ const beforeUndos = new WeakMap<ObservableLab, readonly (readonly ViewChange[])[
 /** Gives the lab of an Undo the views that `old` had until then, and the lab of a Redo those from before that Undo. */
 function continueViews(old: ObservableLab, lab: ObservableLab): void {
   const earlier = beforeUndos.get(old) ?? [];
-  const isRedo = isBefore(endOfLog(old), endOfLog(lab));
+  const isRedo = historyOf(lab) === historyOf(old).undone?.before.history;
   beforeUndos.set(lab, isRedo ? earlier.slice(0, -1) : [...earlier, viewsOf(old)].slice(-MAX_REDOS));
 
   const restored = isRedo ? earlier.at(-1) : undefined;
