@@ -28,7 +28,10 @@ export function conflictFileReader(path: string, encoding: string | undefined): 
       const exported = readConflictExport(text, path);
       if (exported === undefined && withoutHttpHeaders(text) !== text)
         throw new LabError('bad-data', `${path} cannot be judged: it has one value, so it shows no conflict.`);
-      last = { text, source: exported ? { exported } : { file: readLiteral(text, path) } };
+
+      const notes: string[] = [];
+      last = { text, source: exported ? { exported } : { file: readLiteral(text, path, notes) } };
+      for (const note of notes) console.error(note);
     }
     return last.source;
   };

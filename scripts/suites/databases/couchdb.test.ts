@@ -308,11 +308,11 @@ async function scanLargeIntegers(): Promise<void> {
     ['a'.repeat(32)]: '"owner":9007199254740993,"title":"a"',
     ['b'.repeat(32)]: '"owner":9007199254740992,"title":"b"',
   });
-  expect(conflicts[0]?.siblings.map((one) => String(propertyOf(one, 'owner')))).toEqual([
+  expect(conflicts[0]?.siblings.map((one) => propertyOf(one, 'owner'))).toEqual([
     '9007199254740992',
     '9007199254740993',
   ]);
-  expect(conflicts[0]?.notes.join()).toContain('9007199254740993, are read as text');
+  expect(conflicts[0]?.notes.join()).toMatch(/900719925474099[23], are read as text/);
 
   const module = { merge: (local: unknown) => local };
   const [verdict] = await judgeList({ conflicts }, { module, call: 'merge(local, remote, base)' });

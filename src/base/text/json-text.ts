@@ -32,8 +32,8 @@ export interface JsonText {
 /** Deep enough for real data; prevents a stack overflow in the parser. */
 export const MAX_DEPTH = 1000;
 
-/** Throws LabError `bad-json` with the line and column. */
-export function parseJson(text: string): JsonText {
+/** Throws LabError `bad-json` with the line and column. A number that is not `isExact` counts as lost. */
+export function parseJson(text: string, isExact = parsesLosslessly): JsonText {
   let lost: DataLoss | undefined;
   let respelt: ChangedNumber | undefined;
   /** The field names seen so far in each enclosing object. */
@@ -72,7 +72,7 @@ export function parseJson(text: string): JsonText {
         const written = text.slice(offset, offset + length);
         if (String(value) === written) return;
         const changed = { written, becomes: JSON.stringify(value), at: positionText(line, column) };
-        if (parsesLosslessly(written)) respelt ??= changed;
+        if (isExact(written)) respelt ??= changed;
         else lost ??= roundingLoss(changed);
       },
     },
@@ -83,16 +83,16 @@ export function parseJson(text: string): JsonText {
 }
 
 /** Like `parseJson`, but also throws LabError `bad-json` if data would be rounded or dropped. */
-export function parseExactJson(text: string): JsonText {
-  const json = parseJson(text);
+export function parseExactJson(text: string, isExact = parsesLosslessly): JsonText {
+  const json = parseJson(text, isExact);
   if (json.lost !== undefined) throw jsonError(json.lost.at, `${json.lost.what}: ${json.lost.advice}`);
   return json;
 }
 
 /** Like `parseExactJson`, but throws a LabError with the given code and message prefix. */
-export function parseJsonFile(text: string, code: ErrorCode, refusal: string): JsonText {
+export function parseJsonFile(text: string, code: ErrorCode, refusal: string, isExact = parsesLosslessly): JsonText {
   try {
-    return parseExactJson(text);
+    return parseExactJson(text, isExact);
   } catch (thrown) {
     throw new LabError(code, `${refusal} at ${thrownMessage(thrown)}.`, { cause: thrown });
   }

@@ -1,4 +1,5 @@
 // A conflict as a `check-merge` file, or as a link that opens that file in the conflict debugger.
+import { stringifyData } from '../../base/text/json-number';
 import { encodeLinkParameter } from '../../lab/runs/run-link';
 import type { Conflict } from '../model/field';
 import { UNDEFINED } from '../model/tagged';
@@ -11,7 +12,7 @@ export type SharedConflict = Conflict &
 
 export function conflictFile(shared: SharedConflict, indent?: number): string {
   const siblings = shared.siblings.map((one) => (one === undefined ? UNDEFINED : one));
-  return JSON.stringify({ ...shared, siblings }, undefined, indent);
+  return stringifyData({ ...shared, siblings }, indent);
 }
 
 /** Throws LabError `long-link`. */

@@ -1,5 +1,6 @@
 // Recognises arrays and objects that are stored as JSON text, so that the checker edits their content, not their text.
 
+import { keepsDigits, quoteLongNumbers } from '../../base/text/json-number';
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -17,9 +18,12 @@ function mapByName(value: OptionalJson, replace: (part: Json, name: string) => J
   return value === undefined ? undefined : visit(value, ROOT);
 }
 
+/** JSON text stays text if parsing would change a number in it, because that could hide an edit of that number. */
 function parseContainer(text: Json): Json {
-  const mayBeContainer = typeof text === 'string' && /^\s*[[{]/.test(text);
-  return (mayBeContainer && (tryParseJson(text) as OptionalJson)) || text;
+  if (typeof text !== 'string' || !/^\s*[[{]/.test(text)) return text;
+
+  const isExact = quoteLongNumbers(text, [], keepsDigits) === text;
+  return (isExact && (tryParseJson(text) as OptionalJson)) || text;
 }
 
 const indentOf = (text: string): string => /\n([ \t]+)/.exec(text)?.[1] ?? '';

@@ -1,6 +1,7 @@
 // Reads and prints tagged JSON (see src/sandbox/value-codec.ts), which holds Date, Map, Set, undefined, NaN and BigInt.
 
 import { dateMs, isDateTime } from '../../base/text/date-text';
+import { stringifyData } from '../../base/text/json-number';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { encodeValue } from '../../sandbox/value-codec';
@@ -93,7 +94,7 @@ export function literalText(value: OptionalJson): string {
   if (tagged?.$js === 'BigInt') return `${tagged.value}n`;
   if (tagged !== undefined) return `new ${tagged.$js}(${literalText(tagged.value)})`;
   if (isArray(value)) return `[${value.map(literalText).join()}]`;
-  if (!isObject(value)) return JSON.stringify(value);
+  if (!isObject(value)) return stringifyData(value);
 
   const fields = Object.entries(value).map(([name, part]) => `${JSON.stringify(name)}:${literalText(part)}`);
   return `{${fields.join()}}`;

@@ -2,6 +2,7 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { isLongInteger } from '../../base/text/json-number';
 import { decodeValue, encodeValue } from '../../sandbox/value-codec';
 import { indentedLiteral } from '../model/tagged';
 import { differenceText, findDifferences } from './differences';
@@ -21,7 +22,10 @@ it('any value is read back from Node’s console output, from its literal and fr
   });
   const isReadBack = (value: unknown) => {
     const tagged = JSON.stringify(encodeValue(value));
-    expect(JSON.stringify(read(inspect(value, { depth: null })))).toBe(tagged);
+    const printed = inspect(value, { depth: null });
+    // The console prints a large double as a plain integer, which is read as text.
+    const hasLongInteger = printed.match(/[\w.+-]+/g)?.some(isLongInteger);
+    if (!hasLongInteger) expect(JSON.stringify(read(printed))).toBe(tagged);
     expect(JSON.stringify(read(indentedLiteral(encodeValue(value))))).toBe(tagged);
     expect(JSON.stringify(encodeValue(decodeValue(JSON.parse(tagged))))).toBe(tagged);
   };
@@ -30,6 +34,7 @@ it('any value is read back from Node’s console output, from its literal and fr
 
 it.each([
   ["\uFEFF{ a: 1_000, /* b */ 'c': [.5,], // d\r\n};", { a: 1000, c: [0.5] }],
+  ['{ id: 12345678901234567891, at: 1e20 }', { id: '12345678901234567891', at: 1e20 }],
   ["Note { text: 'a\\n' +\n 'b' }", { text: 'a\nb' }],
   ['[new Date(2026, 2, 1), new Date("2026-03-01T00:00")]', [new Date('2026-03-01'), new Date('2026-03-01')]],
   ['new Map<number, Set<string>>([[1, new Set()]])', new Map([[1, new Set()]])],
@@ -44,7 +49,6 @@ it.each([
   ['[ 1, ... 20 more items ]', 'console.dir'],
   ['{ a: 1\n b: 2 }', 'line 2, column 2: expected "," or "}"'],
   ['{ a: 1, a: 2 }', 'appears twice'],
-  ['{ id: 12345678901234567891 }', 'precision'],
   ['{ at: new Date() }', 'give the Date a time'],
   ['{ a: compute() }', 'code belongs in the call'],
   ['['.repeat(70), 'nested more than'],

@@ -2,7 +2,7 @@
 // biome-ignore-all lint/style/noRestrictedGlobals: converts given times and does not read the clock
 import { LabError } from '../../base/lab-error';
 import { dateMs, isDate } from '../../base/text/date-text';
-import { parsesLosslessly } from '../../base/text/json-number';
+import { isLongInteger, longNumberNote, quoteLongNumbers } from '../../base/text/json-number';
 import { parseJsonFile, tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import { encodeValue } from '../../sandbox/value-codec';
@@ -51,6 +51,7 @@ class LiteralReader {
   constructor(
     private readonly text: string,
     private readonly name: string,
+    private readonly notes: string[],
   ) {}
 
   readWhole(): unknown {
@@ -170,11 +171,11 @@ class LiteralReader {
     if (integer !== undefined) return BigInt(integer.slice(0, -1));
 
     const digits = this.#take(NUMBER)?.replaceAll('_', '');
-    if (digits !== undefined) {
-      if (/^-?[1-9]\d*$/.test(digits) && !parsesLosslessly(digits))
-        this.#fail(`${digits} exceeds number precision: write it as text`);
-      return digits.startsWith('-') ? -Number(digits.slice(1)) : Number(digits);
+    if (digits !== undefined && isLongInteger(digits)) {
+      this.notes[0] ??= longNumberNote(digits);
+      return digits;
     }
+    if (digits !== undefined) return digits.startsWith('-') ? -Number(digits.slice(1)) : Number(digits);
 
     // The console prints a long string as a sum of its lines.
     let text = unquote(this.#expect(STRING, 'a value. Text needs straight quotes, and code belongs in the call'));
@@ -183,8 +184,12 @@ class LiteralReader {
   }
 }
 
-/** Returns tagged JSON. Throws LabError `bad-json`, whose message refers to the text as `name`. */
-export function readLiteral(text: string, name: string): Json {
-  if (tryParseJson(text) !== undefined) return parseJsonFile(text, 'bad-json', `Cannot read ${name}`).value as Json;
-  return encodeValue(new LiteralReader(text.replaceAll('\r\n', '\n'), name).readWhole());
+/**
+ * Returns tagged JSON. Long integers are read as text, and an empty `notes` then gets a note. Throws LabError
+ * `bad-json`, whose message refers to the text as `name`.
+ */
+export function readLiteral(text: string, name: string, notes: string[] = []): Json {
+  if (tryParseJson(text) !== undefined)
+    return parseJsonFile(quoteLongNumbers(text, notes), 'bad-json', `Cannot read ${name}`).value as Json;
+  return encodeValue(new LiteralReader(text.replaceAll('\r\n', '\n'), name, notes).readWhole());
 }

@@ -37,8 +37,11 @@ export function parseResponseBody(text: string, mayBeLiteral = LITERAL_MARKER.te
   if (!mayBeLiteral) return parseJsonDocuments(body);
 
   const json = tryIgnoringLabError(() => parseJsonDocuments(body));
+  const notes: string[] = [];
   try {
-    return json ?? { isLines: false, documents: [{ location: 'line 1', value: readLiteral(body, 'it') }], notes: [] };
+    return (
+      json ?? { isLines: false, documents: [{ location: 'line 1', value: readLiteral(body, 'it', notes) }], notes }
+    );
   } catch (thrown) {
     return rejectData(thrownMessage(thrown).replace(/^Cannot read it |\.$/g, ''));
   }

@@ -1,9 +1,9 @@
 // Imports DynamoDB JSON, in which every attribute carries its type: {"qty": {"N": "1"}}.
-import { parsesLosslessly } from '../../base/text/json-number';
+import { isSafeInData, longNumberNote } from '../../base/text/json-number';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { type DataFile, MAX_ENTRIES, rejectTooManyEntries } from './data-file';
 import { validateEntries } from './entries';
-import { type JsonDocuments, longNumberNote } from './json-documents';
+import type { JsonDocuments } from './json-documents';
 import { type Fields, fieldNames, findKeyField, isObject, type Located, omitFields, toKeyText } from './records';
 
 /** The fields that wrap items in GetItem, Scan, Query, BatchWriteItem and exports to S3. */
@@ -94,7 +94,7 @@ function decodeAttribute(attribute: unknown, longNumbers: string[]): PlainValue 
   if (typeof value !== 'string') return undefined;
   if (type === 'S' || type === 'B') return value;
   if (type !== 'N' || Number.isNaN(Number(value))) return undefined;
-  if (parsesLosslessly(value)) return Number(value);
+  if (isSafeInData(value)) return Number(value);
   longNumbers.push(value);
   return value;
 }

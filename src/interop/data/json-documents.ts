@@ -1,7 +1,7 @@
 // Parses JSON and JSON Lines. Numbers that would lose digits when parsed as doubles become strings.
-import { errorMessageOf, LabError, thrownMessage } from '../../base/lab-error';
-import { parsesLosslessly } from '../../base/text/json-number';
-import { parseJson, tryParseJson } from '../../base/text/json-text';
+import { errorMessageOf, LabError, thrownMessage, tryIgnoringLabError } from '../../base/lab-error';
+import { isSafeInData, quoteLongNumbers } from '../../base/text/json-number';
+import { parseExactJson, parseJson, tryParseJson } from '../../base/text/json-text';
 import { filledLines, type Line } from '../../base/text/lines';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { MAX_ENTRIES, rejectData } from './data-file';
@@ -29,26 +29,17 @@ export function parseJsonDocuments(text: string, expectsLines = false, maxLines 
   }
 }
 
-/** Returns undefined if the text is not JSON or if parsing would lose information. */
-export function tryParseExactJson(text: string): PlainValue | undefined {
-  try {
-    const { value, lost } = parseJson(text);
-    return lost === undefined ? (value as PlainValue) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+/**
+ * Parses a value that may be JSON, such as a cell. Returns undefined if it is not, or if parsing would lose a field.
+ * `notes` and `isExact` are as for `quoteLongNumbers`.
+ */
+export function tryParseJsonValue(text: string, notes: string[], isExact = isSafeInData): PlainValue | undefined {
+  const found: string[] = [];
+  const json = tryIgnoringLabError(() => parseExactJson(quoteLongNumbers(text, found, isExact)));
+  if (json === undefined || (found.length > 0 && !isValidJson(text))) return undefined;
 
-export const longNumberNote = (example: string): string =>
-  `Numbers that would lose precision, such as ${example}, are read as text.`;
-
-/** Quotes numbers that would lose precision, such as 64-bit database ids, and notes the first in `notes`. */
-function quoteLongNumbers(text: string, notes: string[]): string {
-  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (found) => {
-    if (found.startsWith('"') || found.length < 16 || parsesLosslessly(found)) return found;
-    notes[0] ??= longNumberNote(found);
-    return `"${found}"`;
-  });
+  if (notes.length === 0) notes.push(...found);
+  return json.value as PlainValue;
 }
 
 /** JSON Lines has a complete value on the first line, followed by more lines. */

@@ -9,7 +9,7 @@ import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { KeyValue } from '../../storage/iterators/engine-iterator';
 import { type DataFile, type Entry, MAX_DATA_MIB, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
-import { tryParseExactJson } from './json-documents';
+import { tryParseJsonValue } from './json-documents';
 import { readLiveRecords, storedKeysInRecords } from './stored-keys';
 
 /** Throws LabError `bad-data`. */
@@ -30,23 +30,26 @@ export function readLevelDbFiles(files: readonly ExportedFile[]): DataFile {
   const records = readLiveRecords(findLevelDbDirectory(files, rejectData));
   if (records.length > MAX_ENTRIES) return rejectTooManyEntries('keys');
   const isNode = records.some(([key]) => hexOf(key) === NODE);
+  const notes: string[] = [];
   const entries = isNode
     ? storedKeysInRecords(records, settingsFrom({})).map(({ key, values }, i) => ({
         location: `key ${i + 1}`,
         key,
         values,
       }))
-    : decodePlainRecords(records);
+    : decodePlainRecords(records, notes);
   if (entries.length === 0) return rejectData('it is empty');
-  return fixedLayoutFile(isNode ? 'Ringside node disk' : 'LevelDB', 'the stored keys', { entries });
+  return fixedLayoutFile(isNode ? 'Ringside node disk' : 'LevelDB', 'the stored keys', { entries, notes });
 }
 
 const NODE = hexOf(new TextEncoder().encode(IDENTITY_KEY));
 
 /** Parses all values as JSON if every one is valid JSON; otherwise parses only arrays and objects. */
-function decodePlainRecords(records: readonly KeyValue[]): readonly Entry[] {
+function decodePlainRecords(records: readonly KeyValue[], notes: string[]): readonly Entry[] {
   const texts = records.map(([, value]) => printableText(value));
-  const all = texts.map((text) => (text === undefined ? undefined : tryParseExactJson(text.replace(/^\ufeff/, ''))));
+  const all = texts.map((text) =>
+    text === undefined ? undefined : tryParseJsonValue(text.replace(/^\ufeff/, ''), notes),
+  );
   const isAllJson = all.every((json) => json !== undefined);
   return records.map(([key, bytes], i) => {
     const text = texts[i];

@@ -12,7 +12,7 @@ import {
   startsLikeHttpResponse,
   withoutCurlProgress,
 } from './http-response';
-import { tryParseExactJson } from './json-documents';
+import { tryParseJsonValue } from './json-documents';
 
 const SAMPLE_CHARACTERS = 10_000;
 const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?content-type:/im;
@@ -152,16 +152,24 @@ function parseMultipart({ boundary, preamble, parts, end }: Multipart, fileName:
     return rejectData('it contains several multipart responses: import one at a time');
 
   const documents = parts.map(parsePart);
-  return parseCouchDbExport({ documents, notes: [] }) ?? riakPartsToDataFile(documents, preamble, fileName);
+  return (
+    parseCouchDbExport({ documents, notes: longNumberNotes(documents) }) ??
+    riakPartsToDataFile(documents, preamble, fileName)
+  );
 }
 
 interface Part {
   readonly location: string;
   readonly value: Json;
   readonly isDeleted: boolean;
-  /** True if the part is declared as JSON, but is invalid or would lose precision when parsed. */
+  /** True if the part is declared as JSON, but is invalid or would lose a field when parsed. */
   readonly isBadJson: boolean;
+  /** Set if the part has numbers that are read as text. */
+  readonly note: string | undefined;
 }
+
+const longNumberNotes = (parts: readonly Part[]): readonly string[] =>
+  parts.flatMap(({ note }) => note ?? []).slice(0, 1);
 
 function parsePart(part: RawPart): Part {
   const { location, headers, body = '' } = part;
@@ -175,9 +183,11 @@ function parsePart(part: RawPart): Part {
   rejectBinaryPart(part);
 
   const isJson = /json/i.test(headerValue(headers, 'content-type') ?? '');
+  const notes: string[] = [];
   // curl labels every body as a form unless told otherwise, so JSON is often stored under the wrong type.
-  const json = isJson || /^\s*[[{]/.test(body) ? (tryParseExactJson(body) as Json | undefined) : undefined;
-  return { location, value: json === undefined ? body : json, isDeleted, isBadJson: isJson && json === undefined };
+  const json = isJson || /^\s*[[{]/.test(body) ? (tryParseJsonValue(body, notes) as Json | undefined) : undefined;
+  const isBadJson = isJson && json === undefined;
+  return { location, value: json === undefined ? body : json, isDeleted, isBadJson, note: notes[0] };
 }
 
 function riakPartsToDataFile(parts: readonly Part[], preamble: string, fileName: string): DataFile {
@@ -186,9 +196,10 @@ function riakPartsToDataFile(parts: readonly Part[], preamble: string, fileName:
     requested === undefined ? fileName.replace(/(?<=.)\.\w+$/, '') : new URLSearchParams(`key=${requested}`).get('key');
   const live = parts.filter(({ isDeleted }) => !isDeleted);
   const [first, ...others] = live.map(({ value }) => value);
-  const notes = live.flatMap(({ location, isBadJson }) =>
-    isBadJson ? `The JSON in ${location} is invalid or would lose precision, so it is read as text.` : [],
+  const badJsonNotes = live.flatMap(({ location, isBadJson }) =>
+    isBadJson ? `The JSON in ${location} is invalid or would lose data, so it is read as text.` : [],
   );
+  const notes = [...badJsonNotes, ...longNumberNotes(live)];
   const file = fixedLayoutFile(
     parts.length > 1 ? 'Riak multipart siblings' : 'Riak value',
     requested === undefined ? 'the file name' : 'the request URL',

@@ -1,6 +1,6 @@
 // Parses localised numbers: 1,234.50 or 1.234,50, also with spaces or apostrophes between thousands. A column is
 // numeric only if every cell parses without losing digits.
-import { parsesLosslessly } from '../../base/text/json-number';
+import { isSafeInData } from '../../base/text/json-number';
 import type { NumberFormat } from './data-file';
 
 const THOUSANDS = String.raw`\d{1,3}(?:([ \u00a0\u202f'’])\d{3}(?:\1\d{3})*)`;
@@ -68,7 +68,7 @@ export function parseNumberCells(
   const found: (number | undefined)[] = [];
   for (const cell of cells) {
     const digits = cell === '' ? undefined : normaliseNumber(cell, numbers);
-    if (cell !== '' && (digits === undefined || !parsesLosslessly(digits))) return undefined;
+    if (cell !== '' && (digits === undefined || !isSafeInData(digits))) return undefined;
     found.push(digits === undefined ? undefined : Number(digits));
     const fraction = /\.(\d+)$/.exec(digits ?? '')?.[1];
     if (fraction !== undefined) decimals.add(fraction.length);

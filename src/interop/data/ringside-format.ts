@@ -6,10 +6,11 @@ import { stringify } from 'csv-stringify/browser/esm/sync';
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
 import { hexOf } from '../../base/bytes';
-import { tryParseJson } from '../../base/text/json-text';
+import { keepsDigits, quoteLongNumbers } from '../../base/text/json-number';
 import { parseFile } from '../../base/text/parse-file';
 import type { PlainValue } from '../../lab/api/lab-api';
 import type { Entry, ParsedData, SkippedEntry } from './data-file';
+import { tryParseJsonValue } from './json-documents';
 import type { StoredKey } from './stored-keys';
 
 const FORMAT = 'ringside-data';
@@ -33,11 +34,14 @@ const fileSchema = z.object({
 });
 
 /** Throws LabError `bad-data` with the location of the error. */
-export function keysFromJson(text: string): readonly Entry[] {
-  return parseFile(text, fileSchema, 'bad-data', 'it is invalid').keys.map(({ key, siblings, ...only }, i) => {
+export function keysFromJson(text: string): Pick<ParsedData, 'entries' | 'notes'> {
+  const notes: string[] = [];
+  const { keys } = parseFile(quoteLongNumbers(text, notes, keepsDigits), fileSchema, 'bad-data', 'it is invalid');
+  const entries = keys.map(({ key, siblings, ...only }, i): Entry => {
     const [first, ...others] = (siblings ?? [only]).map(decodeValue);
     return { location: `key ${i + 1}`, key, values: [first as PlainValue, ...others] };
   });
+  return { entries, notes };
 }
 
 const decodeValue = ({ value, bytes }: z.output<typeof valueSchema>): PlainValue =>
@@ -88,6 +92,7 @@ export function isRingsideCsv(rows: readonly Cells[]): boolean {
 export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries' | 'skipped' | 'notes'> {
   const entries = new Map<string, Entry>();
   const skipped: SkippedEntry[] = [];
+  const notes: string[] = [];
   const header = headerRowIndex(rows);
   for (const [i, cells] of rows.entries()) {
     if (i <= header || cells.every((cell) => cell.trim() === '')) continue;
@@ -98,7 +103,7 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
       continue;
     }
     const type = typeCellOf(cells);
-    const value = decodeCell(type, unescapeFormula(text));
+    const value = decodeCell(type, unescapeFormula(text), notes);
     if (value === undefined) {
       skipped.push({ location, reason: `“${text.slice(0, 40)}” is not a value of type “${type}”` });
       continue;
@@ -109,14 +114,14 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
     else entries.set(name, { ...known, values: [...known.values, value] });
   }
   const others = (rows[header] ?? []).slice(COLUMNS.length).filter((name) => name.trim() !== '');
-  const notes = others.length === 0 ? [] : [`Columns after “value” are ignored: ${others.join(', ')}.`];
+  if (others.length > 0) notes.push(`Columns after “value” are ignored: ${others.join(', ')}.`);
   return { entries: [...entries.values()], skipped, notes };
 }
 
-function decodeCell(type: string, text: string): PlainValue | undefined {
+function decodeCell(type: string, text: string, notes: string[]): PlainValue | undefined {
   if (type === 'text') return text;
   if (type === 'bytes') return /^0x([0-9a-f]{2})*$/i.test(text) ? hexToBytes(text.slice(2)) : undefined;
   if (type !== 'json') return undefined;
   // Spreadsheets save booleans in upper case.
-  return tryParseJson(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text) as PlainValue | undefined;
+  return tryParseJsonValue(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text, notes, keepsDigits);
 }

@@ -12,7 +12,7 @@ import {
   type SkippedEntry,
 } from './data-file';
 import { type Row, rowsToEntries } from './entries';
-import { tryParseExactJson } from './json-documents';
+import { tryParseJsonValue } from './json-documents';
 import { findKeyColumn, isKeyName } from './key-column';
 import { guessNumberFormat, parseNumberCells } from './numbers';
 
@@ -91,11 +91,15 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
   const numbers = options.numbers ?? guess.numbers;
   const found = trimmed.map((cells) => parseNumberCells(cells, numbers));
   const keys = all[key] ?? [];
+  const jsonNotes: string[] = [];
   const rows = body.map(
     ({ number }, row): Row => ({
       location: `row ${number}`,
       key: keys[row]?.trim() ?? '',
-      fields: values.map(({ name, cells }, i) => [name, found[i]?.[row] ?? parseCellValue(cells[row] ?? '')]),
+      fields: values.map(({ name, cells }, i) => [
+        name,
+        found[i]?.[row] ?? parseCellValue(cells[row] ?? '', jsonNotes),
+      ]),
     }),
   );
   const isAmbiguous = options.numbers === undefined && guess.ambiguity !== undefined;
@@ -111,6 +115,7 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
           `Commas are read as decimal marks, as in ${guess.decimalComma}. To keep the text, set Numbers to “keep as text” (--numbers text).`,
         ]
       : []),
+    ...jsonNotes,
     ...(shortened === undefined
       ? []
       : [`A spreadsheet has rounded some keys, such as ${shortened}. Format the column as text and export it again.`]),
@@ -122,9 +127,9 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
 const unwrapExcelText = (cell: string): string => /^="([^"]*)"$/.exec(cell.trim())?.[1] ?? cell;
 
 /** Returns undefined for an empty cell. */
-function parseCellValue(cell: string): PlainValue | undefined {
+function parseCellValue(cell: string, notes: string[]): PlainValue | undefined {
   if (!isFilled(cell)) return undefined;
-  return (/^\s*[[{]/.test(cell) ? tryParseExactJson(cell) : undefined) ?? cell;
+  return (/^\s*[[{]/.test(cell) ? tryParseJsonValue(cell, notes) : undefined) ?? cell;
 }
 
 const cellAt = ({ cells }: NumberedRow, at: number): string => cells[at]?.trim() ?? '';

@@ -56,7 +56,7 @@ export function detectFile(name: string, bytes: FileContent, options: DetectOpti
   checkFileSize(bytes.length);
   if (text.trim() === '') return rejectData('it is empty');
   if (options.format === undefined && readFormatField(text) === 'data')
-    return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', { entries: keysFromJson(text) }) };
+    return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', keysFromJson(text)) };
   if (options.format === undefined && isConflictFile(text)) return { is: 'conflict', text };
   const format = options.format ?? detectHistoryFormat(text, name);
   if (format === 'jepsen' || format === 'shiviz') return { is: 'history', format, text };

@@ -1,11 +1,12 @@
 // Parses EDN, Clojure's data notation, and prints values canonically so that they can be compared as strings.
 import { parseEDNString } from 'edn-data';
+import { isLongInteger } from '../../base/text/json-number';
 import { MAX_DEPTH } from '../../base/text/json-text';
 import { rejectData } from '../data/data-file';
 
 /** Matches a string, a comment, a long integer (group 1), infinity or NaN (2), or a carriage return or no-break space (3). */
 const TOKEN =
-  /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(?:(-?\d{16,})|(##-?Inf|##NaN))(?=$|[\s,\])}])|([\r\u00a0])/g;
+  /"[^"\\]*(?:\\.[^"\\]*)*"|;.*|(?<=^|[\s,[({])(?:([-+]?\d{16,})|(##-?Inf|##NaN))(?=$|[\s,;\])}])|([\r\u00a0])/g;
 
 /**
  * Returns the top-level values, or undefined if brackets or quotes are unbalanced. Maps become Maps, sets become Sets,
@@ -46,7 +47,8 @@ export const ednText = (value: unknown): string => nestedText(value, 1);
 
 function nestedText(value: unknown, depth: number): string {
   if (value === null || value === undefined) return 'nil';
-  if (typeof value === 'string') return JSON.stringify(value);
+  // A history in JSON has its long integers as text, and `--initial` must match them.
+  if (typeof value === 'string') return isLongInteger(value) ? value : JSON.stringify(value);
   if (typeof value !== 'object') return String(value);
   if (depth > MAX_DEPTH) return rejectData(`brackets are nested more than ${MAX_DEPTH} deep`);
 

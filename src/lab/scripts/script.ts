@@ -7,6 +7,7 @@ import { omitUndefined } from '../../base/collections';
 import { errorMessageOf, LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
+import { keepsDigits } from '../../base/text/json-number';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, type RejectAt, validate } from '../../base/text/parse-file';
@@ -35,7 +36,7 @@ export interface Script {
 
 /** Parses a script file. Throws LabError `bad-script` or `bad-config` with the line, column and cause. */
 export function parseScript(text: string): { readonly script: Script; readonly where: PathLocator } {
-  const { value, where } = parseJsonFile(text, 'bad-script', 'Invalid script');
+  const { value, where } = parseJsonFile(text, 'bad-script', 'Invalid script', keepsDigits);
   const script = validateScript(value, where);
   const settings = settingsFrom(script.config, 'in-process', (path) => where(['config', ...path]));
   for (const [i, step] of script.steps.entries()) {

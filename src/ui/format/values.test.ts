@@ -36,6 +36,7 @@ describe('parsing a value input', () => {
     ['1e400', 'As JSON, 1e400 is too large for a number.'],
     ['12345678901234567890', 'would become 12345678901234567000.'],
     ['{"id": 12345678901234567890}', 'As JSON, 12345678901234567890 exceeds number precision'],
+    ['{"id": 1700000000000000256}', 'would become 1700000000000000300.'],
     ['{"a": 1, "a": 2}', 'As JSON, "a" appears twice in one object, and only the last would count.'],
   ])('keeps the input as text if JSON would alter it: %s', (text, note) => {
     expect(parseValueInput(text, 'auto')).toMatchObject({
@@ -58,6 +59,11 @@ describe('parsing a value input', () => {
     const price = { ok: true, value: { price: 1.1 }, as: 'JSON object', note: '1.10 is stored as 1.1.' };
     expect(parseValueInput('{"price": 1.10}', 'auto')).toEqual(price);
     expect(parseValueInput('{"price": 1.10}', 'json')).toEqual(price);
+  });
+
+  it('reads a stored double back as a number, however large it is', () => {
+    const value = { at: 1.7000000000000003e18 };
+    expect(parseValueInput(toValueInput(value).text, 'json')).toMatchObject({ ok: true, value });
   });
 
   it('rejects JSON that parsing would alter, and suggests an alternative', () => {

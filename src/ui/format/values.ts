@@ -1,4 +1,5 @@
 // Converts between input text and stored values.
+import { keepsDigits } from '../../base/text/json-number';
 import { type JsonText, parseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { isPreviewTruncated } from '../../lab/inspection/whole-values';
@@ -54,7 +55,7 @@ function jsonToParsedValue({ value, respelt }: JsonText): ParsedValue {
 
 function tryParseJson(text: string): JsonText | Error {
   try {
-    return parseJson(text);
+    return parseJson(text, keepsDigits);
   } catch (thrown) {
     return thrown instanceof Error ? thrown : new Error(String(thrown));
   }

@@ -3,7 +3,7 @@ import { applyEdits, format } from 'jsonc-parser';
 import { z } from 'zod';
 import { create } from 'zustand';
 import { withoutMetadata } from '../../../base/couchdb-revision';
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage, tryIgnoringLabError } from '../../../base/lab-error';
 import { tryParseJson } from '../../../base/text/json-text';
 import { type MergeCheck, observedSchema, parseMergeCheck } from '../../../conflicts/checker/check-input';
 import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
@@ -291,8 +291,15 @@ export function formFromFile(file: unknown): Partial<ConflictForm> {
   return formFromExample({ ...check, ...check.asWritten });
 }
 
-const readField = (text: string, name: string): Value =>
-  text.trim() === DELETED ? UNDEFINED : readLiteral(withoutHttpHeaders(text), name);
+const readField = (text: string, name: string, notes?: string[]): Value =>
+  text.trim() === DELETED ? UNDEFINED : readLiteral(withoutHttpHeaders(text), name, notes);
+
+/** Returns a note if one of the fields has a number that is read as text. */
+export function longNumberNoteOf(texts: readonly string[]): string | undefined {
+  const notes: string[] = [];
+  for (const text of texts) tryIgnoringLabError(() => readField(text, 'the value', notes));
+  return notes[0];
+}
 
 /** Returns undefined for an empty field. Throws LabError if it is invalid. */
 export function readExpected(text: string): Value {

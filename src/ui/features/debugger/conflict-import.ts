@@ -102,8 +102,8 @@ const onlyConflictOf = ({ conflicts }: ConflictExport) => (conflicts.length === 
 export const openExport = (exported: ConflictExport): void =>
   chooseConflict(exported, onlyConflictOf(exported), { model: '' });
 
-const valueIn = (text: string): unknown =>
-  tryIgnoringLabError(() => readLiteral(withoutHttpHeaders(text), 'the value'));
+const valueIn = (text: string, notes?: string[]): unknown =>
+  tryIgnoringLabError(() => readLiteral(withoutHttpHeaders(text), 'the value', notes));
 
 /** Shows an export again, as after a reload, and keeps what the form still has of it. */
 export function resumeExport(exported: ConflictExport): void {
@@ -121,12 +121,17 @@ const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observ
 function readConflictFile(text: string) {
   if (!/\b(siblings|remote)"?\s*:/.test(text)) return undefined;
 
+  const notes: string[] = [];
   // Any other data may have a field named `remote`, and its errors are reported as those of a value.
-  const file = /\bsiblings"?\s*:/.test(text) ? readLiteral(text, 'the conflict') : valueIn(text);
+  const file = /\bsiblings"?\s*:/.test(text) ? readLiteral(text, 'the conflict', notes) : valueIn(text, notes);
   const names = isObject(file) ? Object.keys(file) : [];
   const hasOtherField = names.some((name) => CHECK_MERGE_FIELDS.includes(name));
-  if (names.includes('siblings') && (hasOtherField || names.length === 1)) return formFromFile(file);
-  return names.includes('local') && names.includes('remote') && hasOtherField ? formFromFile(file) : undefined;
+  const hasSiblings = names.includes('siblings') && (hasOtherField || names.length === 1);
+  const hasNamedSides = names.includes('local') && names.includes('remote') && hasOtherField;
+  if (!hasSiblings && !hasNamedSides) return undefined;
+
+  const form = formFromFile(file);
+  return { ...form, note: [form.note, ...notes].filter(Boolean).join(' ') };
 }
 
 /**

@@ -1,6 +1,6 @@
 // Fields for the base, the siblings and the expected result. A whole conflict can also be pasted or dropped.
 
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import type { DraftInput } from '../../../conflicts/copied-test/draft';
@@ -19,6 +19,7 @@ import {
   editImport,
   formatJson,
   formFromExample,
+  longNumberNoteOf,
   openFolder,
   replaceForm,
   restoreForm,
@@ -116,10 +117,12 @@ function ExpectedField({ draftInput }: Pick<ConflictInputsProps, 'draftInput'>) 
 }
 
 export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps) {
-  const { base, siblings, note, replaced } = useConflictForm();
+  const { base, siblings, expected, note, replaced } = useConflictForm();
   const isListed = useIsListed();
   const cluster = useConflictOnCluster();
   const isNoteOutdated = useOriginOnCluster() !== cluster;
+  const numberNote = useMemo(() => longNumberNoteOf([base, ...siblings, expected]), [base, siblings, expected]);
+  const shownNote = [!isNoteOutdated && note, numberNote].filter(Boolean).join(' ');
   const [importError, setImportError] = useState<string>();
   const reportFailure = useCallback((loading: Promise<void>) => {
     setImportError(undefined);
@@ -176,9 +179,9 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
           Restore your previous work
         </Button>
       )}
-      {note !== '' && !isNoteOutdated && (
+      {shownNote !== '' && (
         <p role="status" className="text-xs break-words text-ink-2">
-          {note}
+          {shownNote}
         </p>
       )}
       <div className="space-y-1.5">

@@ -44,6 +44,21 @@ describe('a conflict', () => {
     await expect.poll(mostNamed).toBe('Lima');
   });
 
+  it('says that a pasted 64-bit id is read as text', async () => {
+    await openLink();
+    const note = page.getByText('such as 1700000000000000256, are read as text');
+    const local = page.getByRole('textbox', { name: 'Local', exact: true });
+
+    await local.fill('{"city":1700000000000000256}');
+    await expect.element(note).toBeVisible();
+    await local.fill('{"city":17}');
+    await expect.element(note).not.toBeInTheDocument();
+
+    await local.fill('{"base":1700000000000000256,"local":1,"remote":2}');
+    await expect.element(local).toHaveDisplayValue('1');
+    await expect.element(note).toBeVisible();
+  });
+
   it('an option of the data model can be changed a second time', async () => {
     await openLink();
     await page.getByRole('region', { name: 'Data model' }).getByText('Data model optional').click();
