@@ -3,6 +3,7 @@
 
 import { linkedComparisonText } from '../analysis/comparison/experiments';
 import { LabError } from '../base/lab-error';
+import { tryParseJson } from '../base/text/json-text';
 import { EXPORT_FORMATS, EXPORTERS } from '../interop/exporters/exporters';
 import type { DetectedFile } from '../interop/files/detect-file';
 import type { Lab, OperationResult } from '../lab/api/lab-api';
@@ -12,7 +13,7 @@ import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
 import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun, sessionNumberOf } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
-import { parseScript, runScript, stepText } from '../lab/scripts/script';
+import { looksLikeScript, parseScript, runScript, stepText } from '../lab/scripts/script';
 import { workOfScript } from '../lab/scripts/script-work';
 import type { LabEvent } from '../trace/events/event';
 import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
@@ -183,12 +184,14 @@ async function playInput({ path, linked, file }: Input, options: PlayOptions, gi
 
 const EMPTY = '{"steps":[]}';
 
-/** Parses a script. A JSON object without `steps` may be a data file, so the error then suggests --data. */
+/** Parses a script. Any other JSON object may be a data file, so the error then suggests --data. */
 function parseScriptFile(path: string, text: string): ReturnType<typeof parseScript> {
   try {
     return parseScript(text);
   } catch (thrown) {
-    if (!(thrown instanceof LabError) || text.includes('"steps"')) throw thrown;
+    const json = tryParseJson(text);
+    const isScript = json === undefined ? text.includes('"steps"') : looksLikeScript(json);
+    if (!(thrown instanceof LabError) || isScript) throw thrown;
     throw new LabError(thrown.code, `${thrown.message} For keys and values: --data ${path}`, { cause: thrown });
   }
 }

@@ -5,6 +5,7 @@ import { decodeText } from '../../base/text/decode-text';
 import { tryParseJson } from '../../base/text/json-text';
 import { isZip } from '../../base/zip-entries';
 import { isLessonText } from '../../course/lessons/lesson';
+import { looksLikeScript } from '../../lab/scripts/script';
 import { parseCouchDbExport } from '../data/couchdb';
 import { parseCsvRows } from '../data/csv-rows';
 import { checkFileSize, type DataFile, rejectData } from '../data/data-file';
@@ -109,14 +110,14 @@ function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
     );
   if (isLessonText(text)) return 'lesson';
   if (isCommandList(text)) return 'run';
-  return format === undefined && startsLikeJsonObject(text) && hasTopLevelSteps(text) ? 'script' : undefined;
+  return format === undefined && startsLikeJsonObject(text) && isScript(text) ? 'script' : undefined;
 }
 
-/** True if the JSON has top-level `steps`, or is invalid but mentions such an array. JSON Lines are never a script. */
-function hasTopLevelSteps(text: string): boolean {
+/** Also true for invalid JSON that mentions a list of `steps`. JSON Lines are never a script. */
+function isScript(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
   const file = tryParseJson(text);
-  return isObject(file) ? 'steps' in file : !isJsonOrJsonLines(text);
+  return isObject(file) ? looksLikeScript(file) : !isJsonOrJsonLines(text);
 }
 
 /** The fields of a `check-merge` file beside its sides. */

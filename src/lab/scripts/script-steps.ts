@@ -132,6 +132,9 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
 
 const KEYWORDS = Object.keys(STEPS) as StepKeyword[];
 
+/** True if `given` names an action, whether or not its arguments are valid. */
+export const namesAction = (given: unknown): boolean => isRecord(given) && KEYWORDS.some((word) => word in given);
+
 export function readStep(given: unknown, reject: RejectAt): ScriptStep {
   if (!isRecord(given)) return reject([], 'a step must be an object, such as {"kill": "n1"}');
   const fields = Object.keys(given);

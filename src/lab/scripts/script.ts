@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { assertUnreachable } from '../../base/assert';
 import { fromBase64 } from '../../base/base64';
-import { omitUndefined } from '../../base/collections';
+import { isRecord, omitUndefined } from '../../base/collections';
 import { errorMessageOf, LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
@@ -16,7 +16,7 @@ import { settingsFrom } from '../../protocol/settings';
 import { CONTEXT_SOURCE } from '../api/client-requests';
 import { encodeContext } from '../api/context-token';
 import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
-import { readStep, type ScriptStep } from './script-steps';
+import { namesAction, readStep, type ScriptStep } from './script-steps';
 
 export type { ScriptStep } from './script-steps';
 
@@ -44,6 +44,19 @@ export function parseScript(text: string): { readonly script: Script; readonly w
     if (error !== undefined) scriptErrorThrower(where)(['steps', i], error.replace(/\.$/, ''));
   }
   return { script, where };
+}
+
+/** Tells a script, even one with a mistake, from other JSON that has `steps`, such as a recipe. */
+export function looksLikeScript(given: unknown): boolean {
+  if (!isRecord(given) || !('steps' in given)) return false;
+
+  const { steps, config, seed, ...unknownFields } = given;
+  const list: readonly unknown[] = Array.isArray(steps) ? steps : [steps];
+  if (Object.keys(unknownFields).length === 0)
+    return config !== undefined || seed !== undefined || list.length === 0 || list.some(namesAction);
+
+  // Other data has steps with words such as `start` too, so only valid steps outweigh an unknown field.
+  return list.length > 0 && list.every((step) => errorMessageOf(() => validateStep(step)) === undefined);
 }
 
 function quorumOptionsOf(step: ScriptStep): QuorumOptions | undefined {
