@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
+import { commandFolder } from './testing/command-folder';
 import { subcommand } from './testing/subcommand';
 
 const run = subcommand('lab');
@@ -56,6 +57,7 @@ it.each(CASES)(
 it.each([
   ['no-header.csv', 'Format: CSV with commas. Header: none. Key: “column A”.'],
   ['dynamodb-scan.json', 'Format: DynamoDB JSON. Key: “id”.'],
+  ['one-bad-cell.csv', 'The column “price” is imported as text, because “n/a” in row 2 is not a number.'],
   ['history.json --format json', 'Format: JSON. Key: “index”.'],
   ['empty-script.json --data couch-leaves.json --format json', 'Format: JSON. Key: “_rev”.'],
   ['initial-value.edn', 'Not linearizable if the initial value is nil.'],
@@ -103,4 +105,21 @@ it.each([
 
 it('a nested multipart response is rejected instead of being stored as text', async () => {
   await expect(runLab('nested-multipart.txt')).rejects.toThrow('part 1 is itself a multipart response');
+});
+
+it('64-bit ids keep their digits as keys and as values, also those that a double could hold', async () => {
+  const { output } = await runLab('long-ids.jsonl', '--keys-json', 'OUT');
+
+  expect(output).toContain('such as 1700000000000000256, are read as text');
+  expect(JSON.parse(readFileSync(OUT, 'utf8')).keys).toEqual([
+    { key: '1700000000000000256', value: { replyTo: '1700000000000000512', text: 'first' } },
+    { key: '1700000000000000257', value: { replyTo: '1700000000000000513', text: 'second' } },
+  ]);
+});
+
+it('an object whose steps are not those of a script is imported with --data, as the error suggests', async () => {
+  const folder = commandFolder({ 'recipe.json': '{"name":"Pancakes","steps":["mix","fry"]}' });
+
+  await expect(folder.run(run, './recipe.json')).rejects.toThrow('For keys and values: --data');
+  expect((await folder.run(run, '--data ./recipe.json')).stdout).toContain('2 keys put');
 });

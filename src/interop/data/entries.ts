@@ -16,7 +16,7 @@ export interface Row {
   readonly location: string;
   /** Empty if the row has no key. */
   readonly key: string;
-  /** Column names and values; undefined for an empty cell. */
+  /** Column names and values; undefined for a field that the row lacks. */
   readonly fields: readonly (readonly [name: string, value: PlainValue | undefined])[];
 }
 
@@ -25,12 +25,22 @@ interface ValidatedEntries {
   readonly skipped: readonly SkippedEntry[];
 }
 
-export const rowsToEntries = (rows: readonly Row[]): ValidatedEntries =>
-  validateEntries(rows.map(({ location, key, fields }) => ({ location, key, values: [rowValue(fields)] })));
+export function rowsToEntries(rows: readonly Row[]): ValidatedEntries {
+  const candidates: Entry[] = [];
+  const withoutValue: SkippedEntry[] = [];
+  for (const { location, key, fields } of rows) {
+    const value = rowValue(fields);
+    if (value !== undefined) candidates.push({ location, key, values: [value] });
+    else withoutValue.push({ location, reason: `it has no “${fields[0]?.[0]}”` });
+  }
 
-function rowValue(fields: Row['fields']): PlainValue {
-  const [first] = fields;
-  if (fields.length === 1) return first?.[1] === undefined ? '' : first[1];
+  const { entries, skipped } = validateEntries(candidates);
+  return { entries, skipped: [...withoutValue, ...skipped] };
+}
+
+/** Returns undefined if the value is a single field, which this row lacks. */
+function rowValue(fields: Row['fields']): PlainValue | undefined {
+  if (fields.length === 1) return fields[0]?.[1];
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as PlainValue;
 }
 

@@ -9,6 +9,7 @@ import { hexOf } from '../../base/bytes';
 import { keepsDigits, quoteLongNumbers } from '../../base/text/json-number';
 import { parseFile } from '../../base/text/parse-file';
 import type { PlainValue } from '../../lab/api/lab-api';
+import { isFilled } from './columns';
 import type { Entry, ParsedData, SkippedEntry } from './data-file';
 import { tryParseJsonValue } from './json-documents';
 import type { StoredKey } from './stored-keys';
@@ -28,9 +29,16 @@ export function keysAsJson(stored: readonly StoredKey[]): string {
 const encodeValue = (value: PlainValue) => (value instanceof Uint8Array ? { bytes: toBase64(value) } : { value });
 
 const valueSchema = z.object({ value: z.json().optional(), bytes: z.base64().optional() });
+const hasValue = ({ value, bytes }: z.output<typeof valueSchema>): boolean =>
+  value !== undefined || bytes !== undefined;
+
+const siblingSchema = valueSchema.refine(hasValue, 'a sibling needs “value” or “bytes”');
+const keySchema = z
+  .object({ key: z.string(), ...valueSchema.shape, siblings: z.array(siblingSchema).min(1).optional() })
+  .refine((key) => key.siblings !== undefined || hasValue(key), 'a key needs “value”, “bytes” or “siblings”');
 const fileSchema = z.object({
   version: z.literal(VERSION, `is not supported: this release reads version ${VERSION}`),
-  keys: z.array(z.object({ key: z.string(), ...valueSchema.shape, siblings: z.array(valueSchema).min(1).optional() })),
+  keys: z.array(keySchema),
 });
 
 /** Throws LabError `bad-data` with the location of the error. */
@@ -76,16 +84,20 @@ const TYPES: readonly string[] = ['text', 'json', 'bytes'];
 
 const typeCellOf = ([, type = '']: Cells): string => type.trim().toLowerCase();
 
-const headerRowIndex = (rows: readonly Cells[]): number =>
-  rows
-    .slice(0, HEADER_SEARCH_ROWS)
-    .findIndex((cells) => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name));
+const isHeader = (cells: Cells): boolean => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name);
+const headerRowIndex = (rows: readonly Cells[]): number => rows.slice(0, HEADER_SEARCH_ROWS).findIndex(isHeader);
 
-/** Other tables may have the same column names as Ringside's CSV export, so this also checks the `type` values. */
+/** Other tables may have the same column names as Ringside's CSV export, so every value must have one of its types. */
 export function isRingsideCsv(rows: readonly Cells[]): boolean {
   const header = headerRowIndex(rows);
-  const body = header === -1 ? [] : rows.slice(header + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));
-  return header !== -1 && body.filter((cells) => TYPES.includes(typeCellOf(cells))).length >= body.length / 2;
+  if (header === -1) return false;
+
+  // A footnote or a row that is cut off has no value, and joined files repeat the header.
+  const body = rows.slice(header + 1).filter((cells) => cells.some(isFilled) && !isHeader(cells));
+  const hasOwnType = (cells: Cells): boolean => TYPES.includes(typeCellOf(cells));
+  const hasOtherType = (cells: Cells): boolean =>
+    !hasOwnType(cells) && cells.length >= COLUMNS.length && cells.slice(1).some(isFilled);
+  return body.length === 0 || (body.some(hasOwnType) && !body.some(hasOtherType));
 }
 
 /** Rows with the same key become siblings. REQUIRES: the rows are in Ringside's own CSV format. */

@@ -1,11 +1,14 @@
 // Imports a table that may have title rows, empty rows or duplicate column names. The key column and number format are
 // detected and can be overridden.
 
+import { countOf } from '../../base/text/count-of';
+import { truncateMiddle } from '../../base/text/truncate';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { type Column, columnsOf, countFilled, isFilled, mostCommon, type NumberedRow } from './columns';
 import {
   type ImportOptions,
   MAX_ENTRIES,
+  type NumberFormat,
   type ParsedData,
   rejectData,
   rejectTooManyEntries,
@@ -14,11 +17,13 @@ import {
 import { type Row, rowsToEntries } from './entries';
 import { tryParseJsonValue } from './json-documents';
 import { findKeyColumn, isKeyName } from './key-column';
-import { guessNumberFormat, parseNumberCells } from './numbers';
+import { explainTextColumn, guessNumberFormat, parseNumberCells } from './numbers';
 
 const TOTAL_LABEL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|totaal|totale):?$/i;
 /** Matches the cells of a units row in non-numeric columns: empty, a dash, the word "unit" or bracketed text. */
 const UNIT_PLACEHOLDER = /^(?:|[-–—]+|units?:?|\(.*\)|\[.*\])$/i;
+const MAX_COLUMN_NOTES = 5;
+const MAX_QUOTED_CHARACTERS = 40;
 
 /** Converts a table's rows to entries. Throws LabError `bad-data`. */
 export function readTable(rows: readonly (readonly string[])[], options: ImportOptions): ParsedData {
@@ -85,7 +90,7 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
   const raw = columns.map(({ at }) => body.map(({ cells }) => cells[at] ?? ''));
   const all = raw.map((cells) => cells.map(unwrapExcelText));
   const key = options.key ?? findKeyColumn(columns.map(({ name }, i) => ({ name, cells: all[i] ?? [] })));
-  const values = columns.flatMap(({ name }, i) => (i === key ? [] : { name, cells: all[i] ?? [] }));
+  const values = columns.flatMap(({ name, at }, i) => (i === key ? [] : { name, at, cells: all[i] ?? [] }));
   const trimmed = raw.filter((_, i) => i !== key).map((cells) => cells.map((cell) => cell.trim()));
   const guess = guessNumberFormat(trimmed);
   const numbers = options.numbers ?? guess.numbers;
@@ -93,13 +98,14 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
   const keys = all[key] ?? [];
   const jsonNotes: string[] = [];
   const rows = body.map(
-    ({ number }, row): Row => ({
+    ({ number, cells: written }, row): Row => ({
       location: `row ${number}`,
       key: keys[row]?.trim() ?? '',
-      fields: values.map(({ name, cells }, i) => [
-        name,
-        found[i]?.[row] ?? parseCellValue(cells[row] ?? '', jsonNotes),
-      ]),
+      fields: values.map(({ name, at, cells }, i) => {
+        // An empty cell is left out of an object. As the whole value, it is an empty text.
+        const empty = values.length === 1 && at < written.length ? '' : undefined;
+        return [name, found[i]?.[row] ?? parseCellValue(cells[row] ?? '', jsonNotes) ?? empty];
+      }),
     }),
   );
   const isAmbiguous = options.numbers === undefined && guess.ambiguity !== undefined;
@@ -108,6 +114,7 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
     guess.decimalComma !== undefined &&
     found.some((cells, i) => cells !== undefined && trimmed[i]?.some((cell) => cell.includes(',')));
   const shortened = keys.find((cell) => /^\d[.,]\d+E\+\d+$/.test(cell.trim()));
+  const textColumns = values.flatMap(({ name }, i) => (found[i] ? [] : { name, cells: trimmed[i] ?? [] }));
   const notes = [
     ...(isAmbiguous ? [`${guess.ambiguity}, so such numbers are imported as text.`] : []),
     ...(isCommaGuessed
@@ -115,12 +122,36 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
           `Commas are read as decimal marks, as in ${guess.decimalComma}. To keep the text, set Numbers to “keep as text” (--numbers text).`,
         ]
       : []),
+    ...textColumnNotes(textColumns, body, numbers),
     ...jsonNotes,
     ...(shortened === undefined
       ? []
       : [`A spreadsheet has rounded some keys, such as ${shortened}. Format the column as text and export it again.`]),
   ];
   return { key, numbers, rows, notes };
+}
+
+/** Names the cell that has turned each column of numbers into text. */
+function textColumnNotes(
+  columns: readonly { readonly name: string; readonly cells: readonly string[] }[],
+  body: readonly NumberedRow[],
+  numbers: NumberFormat,
+): readonly string[] {
+  const notes = columns.flatMap(({ name, cells }) => {
+    const obstacle = explainTextColumn(cells, numbers);
+    if (obstacle === undefined) return [];
+
+    const { row, reason } = obstacle;
+    const cell = truncateMiddle(cells[row] ?? '', MAX_QUOTED_CHARACTERS);
+    return `The column “${name}” is imported as text, because “${cell}” in row ${body[row]?.number} ${reason}.`;
+  });
+
+  const unlisted = notes.length - MAX_COLUMN_NOTES;
+  if (unlisted <= 0) return notes;
+  return [
+    ...notes.slice(0, MAX_COLUMN_NOTES),
+    `The numbers of ${countOf(unlisted, 'more column')} are imported as text.`,
+  ];
 }
 
 /** Unwraps the ="0012" notation that forces a spreadsheet to treat a cell as text. */

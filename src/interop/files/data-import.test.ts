@@ -105,7 +105,54 @@ it('a guessed decimal comma is reported, and the text can be kept', async () => 
   expect((await read(text)).notes).toEqual([expect.stringMatching(/decimal marks, as in 1,4.*--numbers text/)]);
   expect((await read(text, { numbers: 'comma' })).notes).toEqual([]);
   expect(values(await read(text, { numbers: 'text' }))).toMatchObject({ l2: { floors: '1,4' } });
-  expect((await read('id,floors\na,"1,4"\nb,"01"')).notes).toEqual([]);
+  expect((await read('id,floors\na,"1,4"\nb,"01"')).notes).toEqual([expect.stringContaining('leading zero')]);
+});
+
+it.each([
+  ['a word', 'id,n\na,1\nb,\nc,n/a\nd,2', '“n/a” in row 4 is not a number'],
+  ['a word among decimal commas', 'id;n\na;4,25\nb;-\nc;1,50', '“-” in row 3 is not a number'],
+  ['a leading zero', 'id,n\na,10115\nb,01067', '“01067” in row 3 would lose its leading zero'],
+  ['a 64-bit id', 'id,n\na,1\nb,1700000000000000256', '“1700000000000000256” in row 3 would lose precision'],
+  ['a version', 'id,n\na,1.9\nb,1.10', '“1.10” in row 3 may be a version number'],
+])('a note names the column and the row if %s turns numbers into text', async (_what, text, cause) => {
+  expect((await read(text)).notes).toEqual([`The column “n” is imported as text, because ${cause}.`]);
+  expect((await read(text, { numbers: 'text' })).notes).toEqual([]);
+});
+
+it('a column of text gets no note for a number in it, and a wide table gets a limited number of notes', async () => {
+  expect((await read('id,title\na,Emma\nb,1984\nc,Dune')).notes).toEqual([]);
+
+  const { notes } = await read(`id,${[...'abcdefg']}\nx${',1'.repeat(7)}\ny${',?'.repeat(7)}`);
+  expect(notes).toHaveLength(6);
+  expect(notes.at(-1)).toBe('The numbers of 2 more columns are imported as text.');
+});
+
+it.each([
+  ['JSON', '[{"id":"a","name":"Ann"},{"id":"b"},{"id":"c","name":""}]', 'item 2'],
+  ['JSON Lines', '{"id":"a","name":"Ann"}\n{"id":"b"}\n{"id":"c","name":""}', 'line 2'],
+  ['CSV', 'id,name\na,Ann\nb\nc,', 'row 3'],
+])('a record of %s without a value is skipped, and an empty text is kept', async (_format, text, location) => {
+  const parsed = await read(text);
+  expect(values(parsed)).toEqual({ a: 'Ann', c: '' });
+  expect(parsed.skipped).toEqual([{ location, reason: 'it has no “name”' }]);
+});
+
+it('a key without a value in Ringside’s JSON is not taken for null', async () => {
+  const fileWith = (key: object) => JSON.stringify({ format: 'ringside-data', version: 1, keys: [key] });
+  expect(values(await read(fileWith({ key: 'a', value: null })))).toEqual({ a: null });
+  await expect(read(fileWith({ key: 'a', vaule: 1 }))).rejects.toThrow('a key needs “value”, “bytes” or “siblings”');
+  await expect(read(fileWith({ key: 'a', siblings: [{}] }))).rejects.toThrow('a sibling needs “value” or “bytes”');
+});
+
+it('a table with the columns key, type and value is an ordinary one if it has types of its own', async () => {
+  const parsed = await read('key,type,value\ntitle,text,Shop\nmotto,text,Hi\nlimit,number,5\nopen,boolean,true');
+  expect(parsed.skipped).toEqual([]);
+  expect(values(parsed)).toEqual({
+    title: { type: 'text', value: 'Shop' },
+    motto: { type: 'text', value: 'Hi' },
+    limit: { type: 'number', value: '5' },
+    open: { type: 'boolean', value: 'true' },
+  });
 });
 
 it('the importer reports each skipped row with the reason', async () => {
@@ -257,4 +304,19 @@ it('detectFile distinguishes runs, lessons, results and scripts from data', () =
   expect(detectedType('{"seed":1,"steps": []}')).toBe('script');
   expect(detectedType('[{"at":"noon","command":"run"}]')).toBe('data');
   expect(detectedType('{"pancake":{"steps": ["mix","fry"]}}')).toBe('data');
+});
+
+it.each([
+  ['{"name":"Pancakes","steps":["mix","fry"]}', 'data'],
+  ['{"name":"Soup","steps":[{"cut":"onions"},{"start":"oven"}]}', 'data'],
+  ['{"name":"Draft","steps":[]}', 'data'],
+  ['{"steps":["mix","fry"]}', 'data'],
+  ['{"steps":[{"id":1,"text":"mix"}]}', 'data'],
+  ['{"steps":[]}', 'script'],
+  ['{"steps":[{"put":"a"},{"runfor":3}]}', 'script'],
+  ['{"seed":1,"steps":[{"runfor":3}]}', 'script'],
+  ['{"confg":{},"steps":[{"put":["a",1]}]}', 'script'],
+  ['{"steps":[{"put":["a",1]},]}', 'script'],
+])('the object with steps %s is detected as %s', (text, kind) => {
+  expect(detectFile('x.json', utf8(text)).is).toBe(kind);
 });
