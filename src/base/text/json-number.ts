@@ -18,9 +18,9 @@ export function parsesLosslessly(written: string): boolean {
   return [String(value), value.toPrecision(precision)].some((printed) => compareNumber(printed, written) === 0);
 }
 
-/** True for a plain integer beyond the safe range, such as a 64-bit id. */
+/** True for a plain integer beyond the safe range, such as a 64-bit id. Some programs write it with `.0`. */
 export const isLongInteger = (written: string): boolean =>
-  /^[-+]?\d+$/.test(written) && !Number.isSafeInteger(Number(written));
+  /^[-+]?\d+(?:\.0+)?$/.test(written) && !Number.isSafeInteger(Number(written));
 
 /**
  * True if data from another program may be read as a number. A long integer never is, even if a double holds it:

@@ -25,7 +25,9 @@ export function parseJsonDocuments(text: string, expectsLines = false, maxLines 
     if (lost !== undefined) notes.push(`At ${lost.at}, ${lost.what}.`);
     return { isLines: false, documents: [{ location: 'line 1', value }], notes };
   } catch (thrown) {
-    throw new LabError('bad-data', `invalid JSON at ${thrownMessage(thrown)}`, { cause: thrown });
+    // The added quotes have moved the columns.
+    const cause = errorMessageOf(() => parseJson(text)) ?? thrownMessage(thrown);
+    throw new LabError('bad-data', `invalid JSON at ${cause}`, { cause: thrown });
   }
 }
 
@@ -56,13 +58,12 @@ function parseJsonLines(text: string, maxLines: number, notes: string[]): readon
     if (lines.push(line) > maxLines) rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
 
   return lines.map(({ text, number }) => {
-    const line = quoteLongNumbers(text, notes);
     const location = `line ${number}`;
-    const value = tryParseJson(line);
+    const value = tryParseJson(quoteLongNumbers(text, notes));
     if (value !== undefined) return { location, value };
 
-    const cause = errorMessageOf(() => parseJson(line))?.replace(/^line 1, /, '');
-    return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}” (${cause})`);
+    const cause = errorMessageOf(() => parseJson(text))?.replace(/^line 1, /, '');
+    return rejectData(`${location} is not valid JSON: “${text.trim().slice(0, 40)}” (${cause})`);
   });
 }
 

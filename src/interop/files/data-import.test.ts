@@ -175,6 +175,7 @@ it.each<[string, string, unknown]>([
     { 'cart:1': ['pen'], 'cart:2': JSON.parse('{"__proto__":1}') },
   ],
   ['a list of pairs', '[["a",1],["b",null]]', { a: 1, b: null }],
+  ['an id that ends in .0', '{"a":1700000000000000256.0,"b":1.7e18}', { a: '1700000000000000256.0', b: 1.7e18 }],
   ['one object per line', '{"id":"a","n":1}\r\n{"id":"b","n":2}\r\n', { a: 1, b: 2 }],
   [
     'long numbers',
@@ -274,6 +275,8 @@ it.each<[string, string | Uint8Array, string]>([
   ['nothing', ' \n', 'it is empty'],
   ['a header without rows', 'id,name\n', 'no rows below the header'],
   ['damaged JSON', '{"a":1,\n"b":}', 'invalid JSON at line 2, column 5'],
+  ['damaged JSON after a long id', '[1700000000000000256,]', 'line 1, column 22'],
+  ['a damaged line after a long id', '[1]\n[1700000000000000256,]', '“[1700000000000000256,]” (column 22'],
   ['a workbook', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0), 'export it as CSV'],
   ['too many rows', 'a,b\n'.repeat(100_200), 'it has more than 100,000 rows'],
   ['far too many rows with CRLF', 'a, b\r\n'.repeat(300_000), 'it has more than 100,000 rows'],
