@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
+import { longIntegers } from '../base/testing/long-integers';
 import { openDatabase } from './couchdb-client';
 import { scanDatabase } from './couchdb-scan';
 
@@ -117,4 +118,21 @@ it.each(['2-a', '1-f'])('a scan says that the server failed to read revision %s'
       : { ok: { _id: id, _rev: rev, _revisions: { start: 2, ids: [rev.slice(2), 'f'] } } },
   );
   expect(conflicts[0]?.incomplete).toContain('The server failed to read "a"');
+});
+
+it('a scan keeps every digit of long integers', async () => {
+  const integers = await longIntegers(1);
+  const changes = { results: [{ id: 'doc', changes: [{ rev: '2-b' }, { rev: '2-a' }] }], last_seq: 1, pending: 0 };
+  const leaves = ['2-b', '2-a'].map((rev) => `{"ok":{"_id":"doc","_rev":"${rev}","owners":[${integers}]}}`);
+  const server = createServer(({ url = '' }, response) => {
+    if (url.includes('_bulk_get')) response.end(`{"results":[{"id":"doc","docs":[${leaves}]}]}`);
+    else response.end(JSON.stringify(url.includes('_changes') ? changes : { rows: [] }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+
+  const { port } = server.address() as AddressInfo;
+  const { conflicts } = await scanDatabase(openDatabase(`http://127.0.0.1:${port}/lists`));
+
+  expect(Object(conflicts[0]?.siblings[0]).owners.map(String)).toEqual(integers);
 });

@@ -1,36 +1,21 @@
-// Integers of 16 to 20 digits keep every digit on their way through each reader of data and back out.
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import * as fc from 'fast-check';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { utf8 } from '../base/bytes';
-import { expectSync } from '../base/maybe-promise';
-import { sweep } from '../base/testing/sweep';
-import { openDatabase } from '../cli/couchdb-client';
-import { scanDatabase } from '../cli/couchdb-scan';
-import { diskFromFiles, openEngineSync } from '../cluster/conductor/disk-images/leveldb-files';
-import { parseMergeCheck } from '../conflicts/checker/check-input';
-import { conflictFile } from '../conflicts/checker/conflict-link';
-import { readLiteral } from '../conflicts/values/read-literal';
-import { readConflictExport } from '../interop/data/database-export';
-import { keysAsCsv, keysAsJson } from '../interop/data/ringside-format';
-import { detectFile, type FileContent } from '../interop/files/detect-file';
-import { parseHistory } from '../interop/histories/history-file';
-import { create, replay } from '../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../lab/runs/run-file';
-import { exportFiles } from '../storage/import-export/export-files';
-
-/** For each length and sign: any integer, one with zero low bits, and the digits that JavaScript prints for a double. */
-async function longIntegers(seed: number): Promise<readonly string[]> {
-  const integers: string[] = [];
-  for (const length of [16n, 17n, 18n, 19n, 20n]) {
-    const range = fc.noBias(fc.bigInt({ min: 11n * 10n ** (length - 2n), max: 99n * 10n ** (length - 2n) }));
-    for (const integer of await fc.sample(range, { seed, numRuns: 2 }))
-      for (const form of [integer, (integer >> 14n) << 14n, Number(integer)]) integers.push(`${form}`, `-${form}`);
-  }
-  return integers;
-}
+// Integers of 16 to 20 digits keep every digit on their way through each reader of data and back out. The scan of a
+// database has the same test in src/cli.
+import { describe, expect, it } from 'vitest';
+import { utf8 } from '../../base/bytes';
+import { expectSync } from '../../base/maybe-promise';
+import { longIntegers } from '../../base/testing/long-integers';
+import { sweep } from '../../base/testing/sweep';
+import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
+import { parseMergeCheck } from '../../conflicts/checker/check-input';
+import { conflictFile } from '../../conflicts/checker/conflict-link';
+import { readLiteral } from '../../conflicts/values/read-literal';
+import { create, replay } from '../../lab/node-lab';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { exportFiles } from '../../storage/import-export/export-files';
+import { readConflictExport } from '../data/database-export';
+import { keysAsCsv, keysAsJson } from '../data/ringside-format';
+import { parseHistory } from '../histories/history-file';
+import { detectFile, type FileContent } from './detect-file';
 
 const integersIn = (text: string): readonly string[] => [...new Set(text.match(/-?\d{16,}/g))];
 
@@ -124,22 +109,6 @@ describe.each(sweep({ whole: 20, sample: 1 }))('every digit survives (seed %i)',
       expect(check?.(n).verdict.valid, n).toBe(true);
       expect(check?.(String(BigInt(n) + 1n)).verdict.valid, n).toBe(false);
     }
-  });
-
-  it('the scan of a CouchDB database', async () => {
-    const integers = await longIntegers(seed);
-    const changes = { results: [{ id: 'doc', changes: [{ rev: '2-b' }, { rev: '2-c' }] }], last_seq: 1, pending: 0 };
-    const server = createServer(({ url = '' }, response) => {
-      if (url.includes('_bulk_get')) response.end(bulkGet(`[${integers}]`));
-      else response.end(JSON.stringify(url.includes('_changes') ? changes : { rows: [] }));
-    }).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    onTestFinished(() => server.close().closeAllConnections());
-
-    const { port } = server.address() as AddressInfo;
-    const { conflicts } = await scanDatabase(openDatabase(`http://127.0.0.1:${port}/posts`));
-
-    expect(Object(conflicts[0]?.siblings[0]).owner.map(String)).toEqual(integers);
   });
 
   it('a double that a program has stored stays a double in runs, exports and saved conflicts', async () => {
