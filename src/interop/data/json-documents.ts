@@ -1,7 +1,7 @@
 // Parses JSON and JSON Lines. Numbers that would lose digits when parsed as doubles become strings.
-import { errorMessageOf, LabError, thrownMessage } from '../../base/lab-error';
-import { parsesLosslessly } from '../../base/text/json-number';
-import { parseJson, tryParseJson } from '../../base/text/json-text';
+import { errorMessageOf, LabError, thrownMessage, tryIgnoringLabError } from '../../base/lab-error';
+import { isSafeInData, quoteLongNumbers } from '../../base/text/json-number';
+import { parseExactJson, parseJson, tryParseJson } from '../../base/text/json-text';
 import { filledLines, type Line } from '../../base/text/lines';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { MAX_ENTRIES, rejectData } from './data-file';
@@ -25,30 +25,23 @@ export function parseJsonDocuments(text: string, expectsLines = false, maxLines 
     if (lost !== undefined) notes.push(`At ${lost.at}, ${lost.what}.`);
     return { isLines: false, documents: [{ location: 'line 1', value }], notes };
   } catch (thrown) {
-    throw new LabError('bad-data', `invalid JSON at ${thrownMessage(thrown)}`, { cause: thrown });
+    // The added quotes have moved the columns.
+    const cause = errorMessageOf(() => parseJson(text)) ?? thrownMessage(thrown);
+    throw new LabError('bad-data', `invalid JSON at ${cause}`, { cause: thrown });
   }
 }
 
-/** Returns undefined if the text is not JSON or if parsing would lose information. */
-export function tryParseExactJson(text: string): PlainValue | undefined {
-  try {
-    const { value, lost } = parseJson(text);
-    return lost === undefined ? (value as PlainValue) : undefined;
-  } catch {
-    return undefined;
-  }
-}
+/**
+ * Parses a value that may be JSON, such as a cell. Returns undefined if it is not, or if parsing would lose a field.
+ * `notes` and `isExact` are as for `quoteLongNumbers`.
+ */
+export function tryParseJsonValue(text: string, notes: string[], isExact = isSafeInData): PlainValue | undefined {
+  const found: string[] = [];
+  const json = tryIgnoringLabError(() => parseExactJson(quoteLongNumbers(text, found, isExact)));
+  if (json === undefined || (found.length > 0 && !isValidJson(text))) return undefined;
 
-export const longNumberNote = (example: string): string =>
-  `Numbers that would lose precision, such as ${example}, are read as text.`;
-
-/** Quotes numbers that would lose precision, such as 64-bit database ids, and notes the first in `notes`. */
-function quoteLongNumbers(text: string, notes: string[]): string {
-  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (found) => {
-    if (found.startsWith('"') || found.length < 16 || parsesLosslessly(found)) return found;
-    notes[0] ??= longNumberNote(found);
-    return `"${found}"`;
-  });
+  if (notes.length === 0) notes.push(...found);
+  return json.value as PlainValue;
 }
 
 /** JSON Lines has a complete value on the first line, followed by more lines. */
@@ -65,13 +58,12 @@ function parseJsonLines(text: string, maxLines: number, notes: string[]): readon
     if (lines.push(line) > maxLines) rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
 
   return lines.map(({ text, number }) => {
-    const line = quoteLongNumbers(text, notes);
     const location = `line ${number}`;
-    const value = tryParseJson(line);
+    const value = tryParseJson(quoteLongNumbers(text, notes));
     if (value !== undefined) return { location, value };
 
-    const cause = errorMessageOf(() => parseJson(line))?.replace(/^line 1, /, '');
-    return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}” (${cause})`);
+    const cause = errorMessageOf(() => parseJson(text))?.replace(/^line 1, /, '');
+    return rejectData(`${location} is not valid JSON: “${text.trim().slice(0, 40)}” (${cause})`);
   });
 }
 

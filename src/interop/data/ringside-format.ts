@@ -6,10 +6,12 @@ import { stringify } from 'csv-stringify/browser/esm/sync';
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
 import { hexOf } from '../../base/bytes';
-import { tryParseJson } from '../../base/text/json-text';
+import { keepsDigits, quoteLongNumbers } from '../../base/text/json-number';
 import { parseFile } from '../../base/text/parse-file';
 import type { PlainValue } from '../../lab/api/lab-api';
+import { isFilled } from './columns';
 import type { Entry, ParsedData, SkippedEntry } from './data-file';
+import { tryParseJsonValue } from './json-documents';
 import type { StoredKey } from './stored-keys';
 
 const FORMAT = 'ringside-data';
@@ -27,17 +29,27 @@ export function keysAsJson(stored: readonly StoredKey[]): string {
 const encodeValue = (value: PlainValue) => (value instanceof Uint8Array ? { bytes: toBase64(value) } : { value });
 
 const valueSchema = z.object({ value: z.json().optional(), bytes: z.base64().optional() });
+const hasValue = ({ value, bytes }: z.output<typeof valueSchema>): boolean =>
+  value !== undefined || bytes !== undefined;
+
+const siblingSchema = valueSchema.refine(hasValue, 'a sibling needs “value” or “bytes”');
+const keySchema = z
+  .object({ key: z.string(), ...valueSchema.shape, siblings: z.array(siblingSchema).min(1).optional() })
+  .refine((key) => key.siblings !== undefined || hasValue(key), 'a key needs “value”, “bytes” or “siblings”');
 const fileSchema = z.object({
   version: z.literal(VERSION, `is not supported: this release reads version ${VERSION}`),
-  keys: z.array(z.object({ key: z.string(), ...valueSchema.shape, siblings: z.array(valueSchema).min(1).optional() })),
+  keys: z.array(keySchema),
 });
 
 /** Throws LabError `bad-data` with the location of the error. */
-export function keysFromJson(text: string): readonly Entry[] {
-  return parseFile(text, fileSchema, 'bad-data', 'it is invalid').keys.map(({ key, siblings, ...only }, i) => {
+export function keysFromJson(text: string): Pick<ParsedData, 'entries' | 'notes'> {
+  const notes: string[] = [];
+  const { keys } = parseFile(quoteLongNumbers(text, notes, keepsDigits), fileSchema, 'bad-data', 'it is invalid');
+  const entries = keys.map(({ key, siblings, ...only }, i): Entry => {
     const [first, ...others] = (siblings ?? [only]).map(decodeValue);
     return { location: `key ${i + 1}`, key, values: [first as PlainValue, ...others] };
   });
+  return { entries, notes };
 }
 
 const decodeValue = ({ value, bytes }: z.output<typeof valueSchema>): PlainValue =>
@@ -72,22 +84,27 @@ const TYPES: readonly string[] = ['text', 'json', 'bytes'];
 
 const typeCellOf = ([, type = '']: Cells): string => type.trim().toLowerCase();
 
-const headerRowIndex = (rows: readonly Cells[]): number =>
-  rows
-    .slice(0, HEADER_SEARCH_ROWS)
-    .findIndex((cells) => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name));
+const isHeader = (cells: Cells): boolean => COLUMNS.every((name, i) => cells[i]?.trim().toLowerCase() === name);
+const headerRowIndex = (rows: readonly Cells[]): number => rows.slice(0, HEADER_SEARCH_ROWS).findIndex(isHeader);
 
-/** Other tables may have the same column names as Ringside's CSV export, so this also checks the `type` values. */
+/** Other tables may have the same column names as Ringside's CSV export, so every value must have one of its types. */
 export function isRingsideCsv(rows: readonly Cells[]): boolean {
   const header = headerRowIndex(rows);
-  const body = header === -1 ? [] : rows.slice(header + 1).filter((cells) => cells.some((cell) => cell.trim() !== ''));
-  return header !== -1 && body.filter((cells) => TYPES.includes(typeCellOf(cells))).length >= body.length / 2;
+  if (header === -1) return false;
+
+  // A footnote or a row that is cut off has no value, and joined files repeat the header.
+  const body = rows.slice(header + 1).filter((cells) => cells.some(isFilled) && !isHeader(cells));
+  const hasOwnType = (cells: Cells): boolean => TYPES.includes(typeCellOf(cells));
+  const hasOtherType = (cells: Cells): boolean =>
+    !hasOwnType(cells) && cells.length >= COLUMNS.length && cells.slice(1).some(isFilled);
+  return body.length === 0 || (body.some(hasOwnType) && !body.some(hasOtherType));
 }
 
 /** Rows with the same key become siblings. REQUIRES: the rows are in Ringside's own CSV format. */
 export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries' | 'skipped' | 'notes'> {
   const entries = new Map<string, Entry>();
   const skipped: SkippedEntry[] = [];
+  const notes: string[] = [];
   const header = headerRowIndex(rows);
   for (const [i, cells] of rows.entries()) {
     if (i <= header || cells.every((cell) => cell.trim() === '')) continue;
@@ -98,7 +115,7 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
       continue;
     }
     const type = typeCellOf(cells);
-    const value = decodeCell(type, unescapeFormula(text));
+    const value = decodeCell(type, unescapeFormula(text), notes);
     if (value === undefined) {
       skipped.push({ location, reason: `“${text.slice(0, 40)}” is not a value of type “${type}”` });
       continue;
@@ -109,14 +126,14 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
     else entries.set(name, { ...known, values: [...known.values, value] });
   }
   const others = (rows[header] ?? []).slice(COLUMNS.length).filter((name) => name.trim() !== '');
-  const notes = others.length === 0 ? [] : [`Columns after “value” are ignored: ${others.join(', ')}.`];
+  if (others.length > 0) notes.push(`Columns after “value” are ignored: ${others.join(', ')}.`);
   return { entries: [...entries.values()], skipped, notes };
 }
 
-function decodeCell(type: string, text: string): PlainValue | undefined {
+function decodeCell(type: string, text: string, notes: string[]): PlainValue | undefined {
   if (type === 'text') return text;
   if (type === 'bytes') return /^0x([0-9a-f]{2})*$/i.test(text) ? hexToBytes(text.slice(2)) : undefined;
   if (type !== 'json') return undefined;
   // Spreadsheets save booleans in upper case.
-  return tryParseJson(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text) as PlainValue | undefined;
+  return tryParseJsonValue(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text, notes, keepsDigits);
 }
