@@ -45,7 +45,6 @@ describe('a Canvas sheet', () => {
     await run(grade, line);
 
     expect(read('canvas-graded.csv')).toBe(filled('100'));
-    await expect(run(grade, `${line} --keep-grades`)).rejects.toThrow('Give either');
   });
 });
 

@@ -284,7 +284,6 @@ describe('downloads from Moodle 4.5', () => {
 
       expect(await regrade(worksheet(3), path)).toEqual([]);
       expect(messages()).toMatch(/keeps 80.00, and the computed grade is 100.*--replace-grades/s);
-      expect(await regrade(worksheet(3), path, '--keep-grades')).toEqual([]);
 
       const replaced = await regrade(worksheet(3), path, '--replace-grades');
       expect(replaced).toMatchObject([{ 'Full name': 'Student A', Grade: '100' }]);

@@ -67,10 +67,8 @@ export async function run(positionals: readonly string[], given: Options, create
     throw new LabError('usage', '--separator takes a comma, a semicolon or a tab.');
   if (values.maximum !== undefined && parseMaximum(values.maximum) === undefined)
     throw new LabError('usage', '--maximum takes a positive number, such as 100.');
-  if (values.sheet === undefined && (values.maximum ?? values.keepGrades ?? values.replaceGrades) !== undefined)
-    throw new LabError('usage', '--maximum, --keep-grades and --replace-grades require --sheet.');
-  if (values.keepGrades && values.replaceGrades)
-    throw new LabError('usage', 'Give either --keep-grades or --replace-grades.');
+  if (values.sheet === undefined && (values.maximum ?? values.replaceGrades) !== undefined)
+    throw new LabError('usage', '--maximum and --replace-grades require --sheet.');
 
   const pool = createPool(values.jobs, values.timeout);
   if (values.assignment === undefined) {
