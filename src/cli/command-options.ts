@@ -31,10 +31,10 @@ const gradingLimit = wholeNumber(1, 999_999);
 /** Collects the values of an option that may be repeated. */
 const repeated = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
 
+const port = numberParser('a number from 0 (any free port) to 65535', isPort);
+
 const portOption = () =>
-  new Option('--port <n>', 'the first port to try; 0: any free port')
-    .argParser(numberParser('a number from 0 (any free port) to 65535', isPort))
-    .default(DEFAULT_PORT);
+  new Option('--port <n>', 'the first port to try; 0: any free port').argParser(port).default(DEFAULT_PORT);
 
 const jobsOption = (max: number) =>
   new Option('--jobs <n>', 'worker threads')
@@ -48,7 +48,7 @@ const COUCHDB_LOGIN = 'which it only reads; login: COUCHDB_USER, COUCHDB_PASSWOR
 export const pageCommand = () =>
   new Command('page')
     .description('serves the page and prints its address; this is the default')
-    .addOption(portOption())
+    .option('--port <n>', `the first port to try; 0: any free port (default: only ${DEFAULT_PORT})`, port)
     .option('--open', 'opens it in the browser');
 
 export const labCommand = () =>

@@ -10,7 +10,7 @@ import { staticFileHandler } from './static-files.mjs';
 /**
  * @typedef {object} ServeOptions
  * @property {string | undefined} [host] an address to listen on besides loopback
- * @property {boolean} [isPortFixed] fails instead of trying the next port
+ * @property {boolean} [isPortFixed] rejects with PortUnavailableError instead of trying the next port
  * @property {UpgradeListener} [onUpgrade]
  * @property {(...exchange: Parameters<import('node:http').RequestListener>) => boolean} [intercept] returns whether it
  * has handled the request
@@ -30,6 +30,16 @@ export const BROWSER_BLOCKED_PORTS = [
   540, 548, 554, 556, 563, 587, 601, 636, 989, 990, 993, 995, 1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061,
   6000, 6566, 6665, 6666, 6667, 6668, 6669, 6679, 6697, 10080,
 ];
+
+export class PortUnavailableError extends Error {
+  /**
+   * @param {number} port
+   * @param {string} reason such as `is in use`
+   */
+  constructor(port, reason) {
+    super(`Port ${port} ${reason}. Free it, or choose another one with --port.`);
+  }
+}
 
 /**
  * Serves `folder` on the first port from `port` upwards (0: any) that is free on all loopback addresses. Logs why each
@@ -59,8 +69,7 @@ export async function serve(folder, port, onPost, { host, isPortFixed, onUpgrade
       if (port !== 0 && tries > 0 && !BROWSER_BLOCKED_PORTS.includes(port)) console.log(movedText(port, bound.port));
       return bound;
     }
-    if (port !== 0 && isPortFixed)
-      throw new Error(`Port ${port} ${bound}. Free it, or choose another one with --port.`);
+    if (port !== 0 && isPortFixed) throw new PortUnavailableError(port, bound);
     if (port !== 0) console.log(`Port ${candidate} ${bound}; trying ${candidate + 1}.`);
   }
   throw new Error(`No port from ${port} upwards is available. Choose another one with --port, such as --port 8080.`);
