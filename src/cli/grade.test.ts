@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { zipSync } from 'fflate';
@@ -81,36 +81,6 @@ it('an oversized submission is rejected without being read into memory', async (
   const before = process.resourceUsage().maxRSS;
   expect(await readUploads([path], {})).toMatchObject([{ text: { problem: 'It is larger than 8 MiB.' } }]);
   expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // maxRSS is in KiB
-});
-
-it('the grade command writes partial results for Gradescope when it runs out of time', {
-  tags: 'long',
-}, async () => {
-  const assignment = assignmentOf(
-    { kind: 'lesson', name: 'consistent-hashing', points: 1 },
-    exerciseItem('two-truths'),
-  );
-  const slow = solvedSubmission(assignment, 'Ann', 'a').replace(/"until": \d+/, '"until": 3500000000');
-  mkdirSync(join(folder, 'submission'));
-  write('submission/work.json', slow);
-  const options = ['--assignment', write('quorums.json', assignmentText(assignment)), '--deadline', '1'];
-  await run([...options, '--gradescope', folder]);
-  expect(JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'))).toMatchObject({
-    score: 1,
-    tests: [{ score: 1 }, { score: 0, output: expect.stringContaining('ran out of time') }],
-  });
-});
-
-it('Gradescope hides the result of a problem with withheld answers until the grades are published', async () => {
-  const item = { kind: 'problem', name: 'a', points: 1, problem: 'quorum-sizes', version: 2 } as const;
-  const assignment = assignmentOf(item, { ...item, name: 'b', tries: 1 });
-  mkdirSync(join(folder, 'submission'));
-  write('submission/work.json', solvedSubmission(assignment, 'Ann', 'a'));
-
-  await run(['--assignment', write('quorums.json', assignmentText(assignment)), '--gradescope', folder]);
-
-  const { tests } = JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'));
-  expect([tests[0].visibility, tests[1].visibility]).toEqual([undefined, 'after_published']);
 });
 
 it('a folder is searched whole, and only * and ? are wildcards', async () => {

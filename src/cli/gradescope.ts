@@ -2,14 +2,17 @@
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { assert } from '../base/assert';
 import { LabError } from '../base/lab-error';
+import { countOf } from '../base/text/count-of';
 import { parseFile } from '../base/text/parse-file';
-import { type Assignment, sumPoints } from '../course/assignments/assignment';
+import { showsAnswersAfter } from '../course/assignments/assigned-problem';
+import { type Assignment, type Item, sumPoints } from '../course/assignments/assignment';
 import { normalizeStudentId } from '../course/assignments/student-id';
 import type { GradingJob, Outcome } from '../course/grading/grading-job';
-import { bestGrade, type Gradebook, gradeClass, isWithheld, type StudentGrade } from '../interop/gradebook/gradebook';
+import { type Gradebook, gradeClass, type ItemGrade, type StudentGrade } from '../interop/gradebook/gradebook';
 import { sharesNoNameWord } from '../interop/gradebook/participant';
-import { buildRoster } from '../interop/gradebook/roster';
+import { buildRoster, type Roster, type Upload } from '../interop/gradebook/roster';
 import { readText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
@@ -30,10 +33,9 @@ const PLAIN_TEXT = { output_format: 'text', test_output_format: 'text', test_nam
 /** Gradescope then shows what the autograder prints only to the course's staff. */
 const HIDDEN_LOG = { stdout_visibility: 'hidden' };
 
-const OUT_OF_TIME: Outcome = {
-  status: 'ungraded',
-  reason: 'The autograder ran out of time before it could replay this item. Ask your teacher to grade it.',
-};
+const OUT_OF_TIME: Outcome = { status: 'ungraded', reason: 'The autograder ran out of time.' };
+
+const NOT_GRADED = 'Not graded. The autograder could not finish replaying this item, so ask your teacher to grade it.';
 
 interface Limits {
   /** The time limit for replaying one assignment item. */
@@ -55,8 +57,12 @@ export async function gradeForGradescope(assignment: Assignment, folder: string,
 
   const metadata = await readMetadata(folder);
   try {
+    const uploader = { lms: 'Gradescope', id: '', name: '', isLate: false } as const;
+    const uploads = await readUploads([join(folder, 'submission')], { uploader });
+    const roster = withLatestFileOnly(buildRoster(assignment, uploads), metadata);
+
     let flags: readonly string[] = [];
-    for await (const gradebook of gradeItemByItem(assignment, folder, limits)) {
+    for await (const gradebook of gradeItemByItem(assignment, roster, limits)) {
       const results = gradescopeResults(gradebook, metadata);
       flags = results.extra_data.flags;
       await saveResults(results);
@@ -75,21 +81,36 @@ async function readMetadata(folder: string): Promise<Metadata> {
   return parseFile(text, metadataSchema, 'no-json', 'submission metadata');
 }
 
-/** An item that was not replayed scores 0 here, so it must not make its file the best of several. */
-const ungradedAsFailed = (outcome: Outcome): Outcome =>
-  outcome.status === 'ungraded' ? { ...outcome, status: 'failed' } : outcome;
+/**
+ * Counting the best file would give extra tries, and naming it would tell the student which withheld answers are
+ * better. Throws LabError `bad-result` if several students' files are not a group's.
+ */
+function withLatestFileOnly({ students, files }: Roster, { users, assignment }: Metadata): Roster {
+  const isGroup = users.length > 1 || assignment?.group_submission === true;
+  if (students.length > 1 && !isGroup)
+    throw new LabError('bad-result', 'The upload has submissions with different names and ids. Upload only your own.');
+
+  const savedAtMs = ({ submission }: Upload): number => submission?.savedAtMs ?? 0;
+  const latest = students.flat().reduce((newest, next) => (savedAtMs(next) > savedAtMs(newest) ? next : newest));
+  const note = `Only the latest file counts, which is ${latest.path}.`;
+
+  return {
+    students: [[latest]],
+    files: files.map((file) =>
+      file.status === 'graded' && file.path !== latest.path ? { ...file, status: 'superseded', note } : file,
+    ),
+  };
+}
 
 /** Yields the grades so far: before the first replay and after each one. */
-async function* gradeItemByItem(assignment: Assignment, folder: string, limits: Limits): AsyncGenerator<Gradebook> {
+async function* gradeItemByItem(assignment: Assignment, roster: Roster, limits: Limits): AsyncGenerator<Gradebook> {
   const endsAtMs = Date.now() + limits.deadlineSeconds * 1000;
-  const uploader = { lms: 'Gradescope', id: '', name: '', isLate: false } as const;
-  const roster = buildRoster(assignment, await readUploads([join(folder, 'submission')], { uploader }));
   const outcomes = new Map<string, Outcome>();
   for (;;) {
     let next: GradingJob | undefined;
     const cachedOutcomes = async (jobs: readonly GradingJob[]) => {
       next = jobs.find(({ text }) => !outcomes.has(text));
-      return jobs.map(({ text }) => ungradedAsFailed(outcomes.get(text) ?? OUT_OF_TIME));
+      return jobs.map(({ text }) => outcomes.get(text) ?? OUT_OF_TIME);
     };
     yield await gradeClass(assignment, roster, cachedOutcomes, true);
     const leftSeconds = (endsAtMs - Date.now()) / 1000;
@@ -99,34 +120,49 @@ async function* gradeItemByItem(assignment: Assignment, folder: string, limits: 
   }
 }
 
-/** A group gets one grade, that of its best file. The student sees `output` and `tests`, so neither has a flag. */
-function gradescopeResults({ students, ...roster }: Gradebook, metadata: Metadata) {
-  const isGroup = metadata.users.length > 1 || metadata.assignment?.group_submission === true;
-  if (students.length > 1 && !isGroup)
-    throw new LabError('bad-result', 'The upload has submissions with different names and ids. Upload only your own.');
+/** The student sees `output` and `tests`, so neither has a flag. Gradescope hides `score` while it hides a test. */
+function gradescopeResults({ assignment, students: [student], files }: Gradebook, metadata: Metadata) {
+  assert(student !== undefined, 'the latest file is graded');
 
-  const student = bestGrade(students);
-  const flags = students.flatMap((member) => {
-    const own = [...uploaderMismatchFlags(member, metadata), ...member.flags];
-    return students.length === 1 ? own : own.map((flag) => `${member.name} (${member.id}): ${flag}`);
-  });
-  const counted = students.length === 1 ? [] : ['It is the best of the group’s submissions, and counts for all.'];
-  const files = roster.files.map(({ path, status, note }) => `${status}: ${path} ${note}`.trim());
+  const flags = [
+    ...uploaderMismatchFlags(student, metadata),
+    ...student.flags,
+    ...student.items.flatMap(ungradedFlags),
+  ];
+  const fileLines = files.map(({ path, status, note }) => `${status}: ${path} ${note}`.trim());
+
   return {
     score: sumPoints(student.items),
-    output: [`Submission of ${student.name} (${student.id}).`, ...counted, ...files].join('\n'),
+    output: [`Submission of ${student.name} (${student.id}).`, ...fileLines].join('\n'),
     extra_data: { id: student.id, flags },
-    tests: student.items.map(({ title, points, maxPoints, status, reason, marked }, i) => ({
+    tests: student.items.map((grade, i) => ({
       number: String(i + 1),
-      name: title,
-      score: points,
-      max_score: maxPoints,
-      status: status === 'solved' || (status === 'skipped' && points > 0) ? 'passed' : 'failed',
-      output: reason,
-      ...(isWithheld(roster.assignment.items[i], marked) && { visibility: 'after_published' }),
+      name: grade.title,
+      max_score: grade.maxPoints,
+      ...testResult(grade),
+      ...(isWithheld(assignment.items[i], grade) && { visibility: 'after_published' }),
     })),
   };
 }
+
+/** An item that was not graded has neither a score nor a status. */
+function testResult({ status, points, reason }: ItemGrade) {
+  if (status === 'ungraded') return { output: NOT_GRADED };
+
+  const isPassed = status === 'solved' || (status === 'skipped' && points > 0);
+  return { score: points, status: isPassed ? 'passed' : 'failed', output: reason };
+}
+
+/** Ignores the score, because a test that appears for right answers would let a student try again by uploading. */
+function isWithheld(item: Item | undefined, { marked }: ItemGrade): boolean {
+  const lastRound = Math.max(0, (marked?.tryCount ?? 0) - 1);
+  return item?.kind === 'problem' && !showsAnswersAfter(item, lastRound, 0);
+}
+
+const ungradedFlags = ({ title, status, maxPoints, reason }: ItemGrade): readonly string[] =>
+  status === 'ungraded'
+    ? [`“${title}” was not graded, so the score lacks up to ${countOf(maxPoints, 'point')}. ${reason}`]
+    : [];
 
 /**
  * Flags a submission whose student id does not match the uploading account. The autograder sees only one submission, so

@@ -1,8 +1,9 @@
 // The comment that a student reads in Moodle. It has two parts: the teacher's remark, and then Ringside's block.
 
 import { textDigest } from '../../base/sha256';
+import { showsAnswersAfter } from '../../course/assignments/assigned-problem';
 import { type Assignment, type Item, roundPoints, sumPoints } from '../../course/assignments/assignment';
-import { type ItemGrade, isWithheld, type StudentGrade } from './gradebook';
+import type { ItemGrade, StudentGrade } from './gradebook';
 import { CONTROL_CHARACTERS, reportedText, scoreText } from './reports';
 
 const DIGEST_DIGITS = 8;
@@ -48,11 +49,17 @@ const commentHtml = (text: string): string =>
 export const commentText = (html: string): string =>
   html.replace(/ ?<br>/g, '\n').replace(/&#(\d+);/g, (_, code) => String.fromCharCode(Number(code)));
 
+/** Students can hand in again after they see a comment, so it must not reveal an answer that the page withholds. */
+const isWithheld = (item: Item | undefined, marked: ItemGrade['marked']): boolean =>
+  item?.kind === 'problem' &&
+  marked?.counted !== undefined &&
+  !showsAnswersAfter(item, marked.tryCount - 1, marked.score);
+
 function itemLine(grade: ItemGrade, item: Item | undefined): string {
   const { status, reason, comment = reason, marked, reported } = grade;
   const parts = [scoreText(grade)];
 
-  if (isWithheld(item, marked) && marked?.counted !== undefined) parts.push('The answers are withheld.');
+  if (isWithheld(item, marked)) parts.push('The answers are withheld.');
   else if (status !== 'solved') parts.push(comment);
   if (reported?.reason) parts.push(`You wrote: “${reported.reason}”`);
   else if (reported?.reason === '') parts.push('You gave no reason.');

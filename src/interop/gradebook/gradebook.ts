@@ -3,7 +3,6 @@
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
-import { showsAnswersAfter } from '../../course/assignments/assigned-problem';
 import {
   type Assignment,
   type Item,
@@ -119,7 +118,7 @@ export async function gradeClass(
  * Returns the best grade, and of equal ones the first. An upload that could not be graded wins if it might be better,
  * so that the teacher reviews it.
  */
-export function bestGrade(grades: readonly StudentGrade[]): StudentGrade {
+function bestGrade(grades: readonly StudentGrade[]): StudentGrade {
   const mostPoints = ({ items }: StudentGrade): number =>
     sumPoints(items.map(({ status, points, maxPoints }) => ({ points: status === 'ungraded' ? maxPoints : points })));
 
@@ -186,10 +185,6 @@ export function studentLabel({ name, id, participant, isAnonymous }: StudentGrad
   if (participant === undefined) return `${name} (${id})`;
   return `${participant.name || (isAnonymous ? 'Anonymous' : name)} (${participantKey(participant)})`;
 }
-
-/** Students can hand in again after they see a result, so it must not reveal an answer that the page withholds. */
-export const isWithheld = (item: Item | undefined, marked: ItemGrade['marked']): boolean =>
-  item?.kind === 'problem' && marked !== undefined && !showsAnswersAfter(item, marked.tryCount - 1, marked.score);
 
 export function reasonFlags({ title, status, reported }: ItemGrade): readonly string[] {
   if (reported?.isReasonCut) return [`The written reason for “${title}” was too long, and is cut off.`];
