@@ -172,9 +172,9 @@ async function checkConflict(value: unknown, values: Options): Promise<number> {
       ? JSON.stringify({ ...report, accepted }, undefined, 2)
       : (values.all ? reportText(report, true) : text) + acceptance,
   );
-  const { runFile, replayObstacle } = report.counterexample ?? {};
+  const { runFile, replayObstacle = 'there is no counterexample' } = report.counterexample ?? {};
   if (runFile) await values.output?.write(runFile);
-  if (save !== undefined && replayObstacle) console.error(`${save} was not saved: ${replayObstacle}.`);
+  else if (save !== undefined) console.error(`${save} was not saved: ${replayObstacle}.`);
   return EXIT_CODES[report.verdict];
 }
 

@@ -16,8 +16,6 @@ import { type OutputFiles, tablesLike } from './output-files';
 
 type Input = Run | DetectedFile | undefined;
 
-const ALLOWED_OPTIONS = ['vary', 'seeds', 'seed', 'json', 'saveCsv', 'encoding'];
-
 /** Sets the exit code to 1 if no design could run. */
 export async function printComparison(
   input: Input,
@@ -25,12 +23,6 @@ export async function printComparison(
   options: OptionsOf<typeof labCommand>,
   files: OutputFiles,
 ): Promise<void> {
-  const other = Object.keys(options).find((name) => !ALLOWED_OPTIONS.includes(name));
-  if (other !== undefined) {
-    const option = `--${other.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
-    throw new LabError('usage', `${option} applies to a single run, so it cannot be used in a comparison.`);
-  }
-
   const given = readInput(input);
   const scenario = seed === undefined ? given.scenario : { ...given.scenario, seed };
   const vary = parseVary(options.vary ?? []);

@@ -13,20 +13,19 @@ import {
   differenceText,
   fillSheet,
   findGradeColumn,
-  keptColumns,
   parseMaximum,
   statesMaximum,
 } from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
-import { editSheet, parseSheet, type Sheet, sheetError } from '../interop/gradebook/sheet';
+import { parseSheet, type Sheet, sheetError } from '../interop/gradebook/sheet';
 import type { gradeCommand, OptionsOf } from './command-options';
 import { readBytes, readText } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { gradeForGradescope } from './gradescope';
-import { filesMatching, type OutputFile, OutputFiles, tablesLike } from './output-files';
+import { type FileKind, filesMatching, type OutputFile, OutputFiles, tablesLike } from './output-files';
 import { stripControlCharacters } from './terminal';
 
 const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
@@ -43,9 +42,19 @@ const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
 };
 
 const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'answers', 'gradescope'] as const;
+const OUTPUT_OPTIONS = ['sheet', 'save', 'files', 'answers'] as const;
 const NEEDS_ASSIGNMENT = 'It is a submission for an assignment. Grade it with --assignment and the teacher’s file.';
 
 const ANSWER_FILES = filesMatching('a report of answers', /^Assignment: .*\n\n(Student:|Written reasons) /);
+
+/** The command chooses this file's name, so it cannot ask for another. Whatever is there is kept. */
+const FILLED_SHEETS: FileKind = { name: 'a grade sheet', matches: () => true, ifDifferent: 'rename' };
+
+/** A teacher may have corrected a grade in such a table. */
+const gradeTables = (name: string, sample: string): FileKind => ({
+  ...tablesLike(name, sample),
+  ifDifferent: 'rename',
+});
 
 const SEPARATORS = new Map(Object.entries({ comma: ',', semicolon: ';', tab: '\t' }));
 
@@ -69,6 +78,12 @@ export async function run(positionals: readonly string[], given: Options, create
     throw new LabError('usage', '--maximum takes a positive number, such as 100.');
   if (values.sheet === undefined && (values.maximum ?? values.replaceGrades) !== undefined)
     throw new LabError('usage', '--maximum and --replace-grades require --sheet.');
+  const hasOtherFiles = positionals.length > 0 || OUTPUT_OPTIONS.some((name) => values[name] !== undefined);
+  if (values.gradescope !== undefined && hasOtherFiles)
+    throw new LabError(
+      'usage',
+      '--gradescope reads only its folder, and writes only results.json. Omit other submissions, --sheet, --save, --files and --answers.',
+    );
 
   const pool = createPool(values.jobs, values.timeout);
   if (values.assignment === undefined) {
@@ -91,7 +106,7 @@ async function writeTable(table: string, output: OutputFile | undefined): Promis
 
 /** Grades exercise result files that belong to no assignment, one table row per file. */
 async function gradeResults({ positionals, values }: Arguments, pool: JobRunner): Promise<void> {
-  const kind = tablesLike('a table of results', Object.values(COLUMNS).join());
+  const kind = gradeTables('a table of results', Object.values(COLUMNS).join());
   const output = await new OutputFiles(positionals).reserveIfGiven(values.save, kind);
 
   const files: Submission[] = [];
@@ -125,7 +140,7 @@ async function gradeAssignment(
   const files = new OutputFiles([...positionals, values.assignment, values.sheet]);
   const target = values.sheet === undefined ? undefined : await openSheet(values.sheet, assignment, values, files);
   const empty = { assignment, students: [], files: [] };
-  const gradesFile = await files.reserveIfGiven(values.save, tablesLike('a table of grades', gradesCsv(empty)));
+  const gradesFile = await files.reserveIfGiven(values.save, gradeTables('a table of grades', gradesCsv(empty)));
   const filesFile = await files.reserveIfGiven(values.files, tablesLike('a table of files', filesCsv(empty)));
   const answersFile = await files.reserveIfGiven(values.answers, ANSWER_FILES);
 
@@ -158,8 +173,7 @@ async function openSheet(
   const column = findGradeColumn(sheet, title, values.column);
 
   const path = `${source.replace(/\.csv$/i, '')}-graded.csv`;
-  const unfilled = editSheet(sheet, { columns: keptColumns(sheet, column) });
-  return { sheet, column, path, output: await files.reserve(path, tablesLike('a grade sheet', unfilled)) };
+  return { sheet, column, path, output: await files.reserve(path, FILLED_SHEETS) };
 }
 
 async function writeSheet(

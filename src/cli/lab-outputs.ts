@@ -30,7 +30,7 @@ const histories = (name: string, operation: string): FileKind =>
 
 const FILE_KINDS = {
   save: RUN_FILES,
-  lesson: ringsideFiles('a lesson', 'lesson'),
+  lesson: { ...ringsideFiles('a lesson', 'lesson'), ifDifferent: 'refuse' },
   keysCsv: tablesLike('a table of keys', keysAsCsv([])),
   keysJson: ringsideFiles('a JSON export of keys', 'data'),
   csv: REQUEST_TABLES,
@@ -64,15 +64,15 @@ export async function reserveLabOutputs(
   return outputs;
 }
 
-/** Rejects with LabError `not-written`, before it writes any file, if an export would lack a part of the run. */
+/** Rejects with LabError `not-written`, before it writes any file, if an export is incomplete or the lesson differs. */
 export async function writeLabOutputs(lab: ObservableLab, recorder: EventRecorder, outputs: LabOutputs): Promise<void> {
   const formats = EXPORT_FORMATS.filter((format) => outputs.has(format));
   const events = formats.length === 0 ? [] : eventsToExport(recorder);
   const storedKeys = async () => storedKeysOnDisks(await exportAllDisks(lab), lab.config);
   const lesson = async () => lessonFromRun(await captureRun(lab), lab.view('requests').recent);
 
-  await outputs.get('save')?.write(serialiseRun(await captureRun(lab)));
   await outputs.get('lesson')?.write(`${JSON.stringify(await lesson(), undefined, 2)}\n`);
+  await outputs.get('save')?.write(serialiseRun(await captureRun(lab)));
   for (const format of formats) await outputs.get(format)?.write(await exportTrace(format, events, Date.now()));
   await outputs.get('keysCsv')?.write(keysAsCsv(await storedKeys()));
   await outputs.get('keysJson')?.write(keysAsJson(await storedKeys()));

@@ -40,6 +40,9 @@ import { explain } from './why';
 
 type Options = OptionsOf<typeof labCommand>;
 
+const COMPARISON_OPTIONS: readonly (keyof Options)[] = ['vary', 'seeds', 'seed', 'json', 'saveCsv', 'encoding'];
+const HISTORY_OPTIONS: readonly (keyof Options)[] = ['json', 'check', 'initial', 'budget', 'format', 'encoding'];
+
 export async function run(path: string | undefined, values: Options): Promise<void> {
   const { seed: givenSeed, data: dataPaths = [] } = values;
   if (path === undefined && dataPaths.length === 0)
@@ -48,14 +51,14 @@ export async function run(path: string | undefined, values: Options): Promise<vo
   const linked = path === undefined ? undefined : decodeRunLink(path);
   const file = path === undefined || linked !== undefined ? undefined : await loadInput(path, values);
   const isComparison = file?.is === 'comparison' || (values.vary ?? values.seeds) !== undefined;
-  if (values.why !== undefined && (isComparison || file?.is === 'history'))
-    throw new LabError('usage', '--why explains one run. It cannot be used with a comparison or a history.');
   const files = new OutputFiles([path, ...dataPaths]);
   if (isComparison) {
+    rejectOtherOptions(values, COMPARISON_OPTIONS, 'in a comparison');
     await printComparison(linked ?? file, givenSeed, values, files);
     return;
   }
   if (path !== undefined && file?.is === 'history') {
+    rejectOtherOptions(values, HISTORY_OPTIONS, 'with a history');
     await printHistoryReport(path, file, values);
     return;
   }
@@ -115,6 +118,15 @@ export async function run(path: string | undefined, values: Options): Promise<vo
     );
   for (const line of report === undefined ? [] : formatCheckReport(report)) console.log(line);
   for (const [i, { text }] of why?.entries() ?? []) console.log(`${report || story || i > 0 ? '\n' : ''}${text}`);
+}
+
+/** Throws LabError `usage` for an option that would be ignored. */
+function rejectOtherOptions(values: Options, allowed: readonly string[], where: string): void {
+  const other = Object.keys(values).find((name) => !allowed.includes(name));
+  if (other === undefined) return;
+
+  const option = `--${other.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+  throw new LabError('usage', `${option} applies to a single run, so it cannot be used ${where}.`);
 }
 
 /** Selects the events from which the requested exports and story are made. */

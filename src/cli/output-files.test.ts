@@ -1,6 +1,6 @@
 // @module-tag long
-// No command writes over an input or a file of another kind, and each can be run twice.
-import { linkSync, readFileSync, writeFileSync } from 'node:fs';
+// No command writes over an input, a file of another kind or the user's edits, and each can be run twice.
+import { linkSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { utf8 } from '../base/bytes';
@@ -89,8 +89,82 @@ it('a table is replaced in another dialect, but not once the teacher has added a
   await run(grade, line);
   await run(grade, `${line} --decimal-comma`);
 
-  for (const name of ['grades.csv', 'canvas-graded.csv']) {
-    writeFileSync(path(name), read(name).replace('\n', ';notes\n'));
-    await expect(run(grade, line)).rejects.toThrow(`${name} cannot be written`);
+  writeFileSync(path('grades.csv'), read('grades.csv').replace('\n', ';notes\n'));
+  await expect(run(grade, line)).rejects.toThrow('grades.csv cannot be written');
+});
+
+it('an edited lesson is left alone, and nothing else is written', async () => {
+  const { run, read, has, path } = commandFolder(FILES);
+  const line = './script.json --lesson ./lesson.json';
+  await run(lab, line);
+  const draft = read('lesson.json');
+  const edited = draft.replace('"My lesson"', '"Quorums"');
+  writeFileSync(path('lesson.json'), edited);
+
+  await expect(run(lab, `${line} --save ./run.json`)).rejects.toThrow(/lesson.json .*your edits.*Move or delete it/);
+  expect([read('lesson.json'), has('run.json')]).toEqual([edited, false]);
+
+  rmSync(path('lesson.json'));
+  await run(lab, line);
+  expect(read('lesson.json')).toBe(draft);
+});
+
+it.each([
+  ['canvas-graded', `${GRADE} --save ./grades.csv --sheet ./canvas.csv`],
+  ['grades', `${GRADE} --save ./grades.csv`],
+  ['results', './work --save ./results.csv'],
+])('an earlier %s.csv is renamed each time that it differs', async (name, line) => {
+  const { run, read, path } = commandFolder(FILES);
+  await run(grade, line);
+  const written = read(`${name}.csv`);
+
+  for (const number of [1, 2]) {
+    writeFileSync(path(`${name}.csv`), `${written}edit ${number}`);
+    expect((await run(grade, line)).stderr).toContain(`renamed to ${path(`${name}-earlier-${number}.csv`)}`);
   }
+  expect((await run(grade, line)).stderr).not.toContain('renamed');
+
+  const files = readdirSync(path('.')).filter((file) => file.startsWith(name));
+  expect(files.sort().map(read)).toEqual([`${written}edit 1`, `${written}edit 2`, written]);
+});
+
+it('a filled-in sheet to which the teacher has added a column is renamed too', async () => {
+  const edited = 'Student,ID,SIS User ID,Week 3 (12),Notes\n';
+  const { run, read } = commandFolder({ ...FILES, 'canvas-graded.csv': edited });
+  await run(grade, `${GRADE} --save ./grades.csv --sheet ./canvas.csv`);
+
+  expect(read('canvas-graded-earlier-1.csv')).toBe(edited);
+  expect(read('canvas-graded.csv')).toContain('Ann Lee,101,a1,5');
+});
+
+it.each([...LAB_OPTIONS.map((option) => `--${option} ./out`), '--story', '--data ./stock.csv', '--why r1'])(
+  '%s is an error with a history',
+  async (option) => {
+    const { run } = commandFolder(FILES);
+    await expect(run(lab, `./history.edn ${option}`)).rejects.toThrow(
+      `${option.split(' ')[0]} applies to a single run, so it cannot be used with a history.`,
+    );
+  },
+);
+
+it.each(['--save ./out', '--files ./out', '--answers ./out', '--sheet ./canvas.csv', './work'])(
+  '%s is an error with --gradescope',
+  async (option) => {
+    const { run, has } = commandFolder({ ...FILES, 'submission/ann.json': FILES['work/ann.json'] });
+
+    await expect(run(grade, `--assignment ./assignment.json --gradescope ./ ${option}`)).rejects.toThrow(
+      '--gradescope reads only its folder, and writes only results.json',
+    );
+    expect(has('results')).toBe(false);
+  },
+);
+
+it('check-merge says that --save had no counterexample to write', async () => {
+  const conflict = { base: { n: 1 }, local: { n: 2 }, remote: { n: 3 }, model: { fields: { n: 'counter' } } };
+  const mergeFunction = '(base, siblings) => ({ n: siblings.reduce((sum, { n }) => sum + n - base.n, base.n) })';
+  const { run, has } = commandFolder({ 'sum.json': JSON.stringify({ ...conflict, mergeFunction }) });
+  const { stderr, code } = await run(checkMerge, './sum.json --save ./run.json');
+
+  expect([code, has('run.json')]).toEqual([0, false]);
+  expect(stderr).toContain('run.json was not saved: there is no counterexample.');
 });

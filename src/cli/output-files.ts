@@ -1,7 +1,7 @@
-// Every file that a command writes goes through here, so that none replaces an input or a file of another kind.
-import { createReadStream } from 'node:fs';
-import { stat, writeFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
+// Every file that a command writes goes through here, so that none replaces an input, a file of another kind or edits.
+import { createReadStream, existsSync } from 'node:fs';
+import { readFile, rename, stat, writeFile } from 'node:fs/promises';
+import { format, parse, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { LabError } from '../base/lab-error';
 import { fileErrorReason } from './files';
@@ -13,6 +13,8 @@ export interface FileKind {
   readonly name: string;
   /** Whether a file that begins with these bytes is of this kind. */
   readonly matches: (start: Buffer) => boolean;
+  /** For files that users edit: what writing does if the file has other content. By default, it replaces that. */
+  readonly ifDifferent?: 'refuse' | 'rename';
 }
 
 export interface OutputFile {
@@ -31,11 +33,12 @@ export class OutputFiles {
 
   /** Rejects with LabError `not-written` if the path is an input, another output, or a file of another kind. */
   async reserve(path: string, kind: FileKind): Promise<OutputFile> {
-    const file: OutputFile = { write: (content) => writeFile(path, content).catch(rejectWrite(path)) };
     const existing = await stat(path).catch(() => undefined);
     // A device or a pipe, such as /dev/stdout, has no content to lose.
-    if (existing !== undefined && !existing.isFile()) return file;
+    if (existing !== undefined && !existing.isFile())
+      return { write: (content) => writeFile(path, content).catch(rejectWrite(path)) };
 
+    const file: OutputFile = { write: (content) => this.#write(path, kind, content) };
     const identity = await identityOf(path);
     if ((await Promise.all(this.#inputs.map(identityOf))).includes(identity))
       throw notWritten(path, 'it is an input of this command. Choose another name for the output');
@@ -53,6 +56,37 @@ export class OutputFiles {
   async reserveIfGiven(path: string | undefined, kind: FileKind): Promise<OutputFile | undefined> {
     return path === undefined ? undefined : this.reserve(path, kind);
   }
+
+  async #write(path: string, { ifDifferent }: FileKind, content: string | Uint8Array): Promise<void> {
+    const isDifferent = ifDifferent !== undefined && (await hasOtherContent(path, content));
+    if (isDifferent && ifDifferent === 'refuse')
+      throw notWritten(
+        path,
+        'it differs from what this command would write, so it may have your edits. Move or delete it, or choose another name',
+      );
+
+    if (isDifferent) {
+      const earlier = this.#unusedEarlierPath(path);
+      await rename(path, earlier).catch(rejectWrite(path));
+      console.error(`The earlier ${path} differs, so it was renamed to ${earlier}.`);
+    }
+    await writeFile(path, content).catch(rejectWrite(path));
+  }
+
+  #unusedEarlierPath(path: string): string {
+    const { dir, name, ext } = parse(path);
+    for (let number = 1; ; number++) {
+      const earlier = format({ dir, name: `${name}-earlier-${number}`, ext });
+      if (!existsSync(earlier) && !this.#reserved.has(resolve(earlier))) return earlier;
+    }
+  }
+}
+
+async function hasOtherContent(path: string, content: string | Uint8Array): Promise<boolean> {
+  if (!existsSync(path)) return false;
+
+  const present = await readFile(path).catch(rejectWrite(path));
+  return present.length > 0 && !present.equals(Buffer.from(content));
 }
 
 /** Is equal for all paths of one file, whatever their links or letter case. Some file systems have no inode numbers. */

@@ -18,13 +18,15 @@ import {
   type SeedReport,
 } from '../swarm/run-seed';
 import type { OptionsOf, swarmCommand } from './command-options';
-import { filesMatching, OutputFiles } from './output-files';
+import { type FileKind, filesMatching, OutputFiles } from './output-files';
 import { parseSwarmArguments, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
 const PROGRESS_EVERY_MS = 10_000;
 
 /** The first few findings of a failing seed are enough to diagnose it. */
 const MAX_PRINTED_FINDINGS = 3;
+
+const PLANS: FileKind = { ...filesMatching('a plan', /^\{.*,"steps":\[\n/), ifDifferent: 'rename' };
 
 /** `as` is the command as the user typed it. */
 export async function run(options: OptionsOf<typeof swarmCommand>, as: string): Promise<void> {
@@ -106,7 +108,7 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
 
   const usualName = `swarm-${plan.seed}.json`;
   const file = resolve(what) === resolve(usualName) ? `swarm-${plan.seed}-smaller.json` : usualName;
-  const output = await new OutputFiles([what]).reserve(file, filesMatching('a plan', /^\{.*,"steps":\[\n/));
+  const output = await new OutputFiles([what]).reserve(file, PLANS);
 
   const end = Date.now() + given.minutes * 60_000;
   let lastPrintedAt = 0;

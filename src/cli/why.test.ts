@@ -203,5 +203,7 @@ test('--why adds a field to --json only when it is given', { tags: 'long' }, asy
 
 test('--why rejects an unknown name, and a comparison', { tags: 'long' }, async () => {
   await expect(outputOf('stale-read-half-cause', '--why', 'r9')).rejects.toThrow('no request or key named "r9"');
-  await expect(outputOf('stale-read-half-cause', '--why', 'r1', '--seeds', '2')).rejects.toThrow('explains one run');
+  await expect(outputOf('stale-read-half-cause', '--why', 'r1', '--seeds', '2')).rejects.toThrow(
+    '--why applies to a single run',
+  );
 });
