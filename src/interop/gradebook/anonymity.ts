@@ -2,7 +2,7 @@
 
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel, withFlags } from './gradebook';
 import { reconcileWithSheet } from './match-rows';
-import { isAnonymousAccount, joinedName, sharesNoNameWord, withoutFileName } from './participant';
+import { isAnonymousAccount, isSameName, joinedName, sharesNoNameWord, withoutFileName } from './participant';
 import { supersededFile } from './roster';
 import type { Sheet } from './sheet';
 
@@ -26,12 +26,25 @@ function isAnonymousDownload(students: readonly StudentGrade[], sheet: Sheet | u
   );
 }
 
-export function markAnonymous(gradebook: Gradebook, sheet: Sheet | undefined): Gradebook {
-  const { assignment, students } = gradebook;
-  if (!isAnonymousDownload(students, sheet)) return gradebook;
+/**
+ * Whether only the worksheet can show if this download is anonymous. Moodle names a group's folder after the group
+ * either way, whereas most students' own folders have the name that they typed.
+ */
+export function mayBeAnonymousGroups({ students }: Gradebook): boolean {
+  const readable = students.filter(({ participant, items }) => participant?.lms === 'Moodle' && items.length > 0);
+  const named = readable.filter(({ participant, name }) => isSameName(participant?.name ?? '', name));
+  return readable.length > 0 && named.length <= readable.length / 2 && !isAnonymousDownload(students, undefined);
+}
 
-  const marked = students.map((student) => ({ ...student, isAnonymous: student.participant !== undefined }));
-  return { ...gradebook, students: withFlags(assignment, marked) };
+export const markAnonymous = (gradebook: Gradebook, sheet: Sheet | undefined): Gradebook =>
+  isAnonymousDownload(gradebook.students, sheet) ? asAnonymous(gradebook) : gradebook;
+
+function asAnonymous(gradebook: Gradebook): Gradebook {
+  const students = gradebook.students.map((student) => ({
+    ...student,
+    isAnonymous: student.participant !== undefined,
+  }));
+  return { ...gradebook, students: withFlags(gradebook.assignment, students) };
 }
 
 function withoutFormerIds(item: ItemGrade): ItemGrade {
@@ -50,8 +63,13 @@ function withoutFormerIds(item: ItemGrade): ItemGrade {
 export function gradebookToShow(graded: Gradebook, sheet: Sheet | undefined): Gradebook {
   const marked = markAnonymous(graded, sheet);
   const gradebook = sheet === undefined ? marked : reconcileWithSheet(marked, sheet);
-  if (marked === graded) return gradebook;
+  return marked === graded ? gradebook : withoutNames(gradebook);
+}
 
+/** Returns the grades to show until it is known whether the download is anonymous. */
+export const anonymousGradebook = (graded: Gradebook): Gradebook => withoutNames(asAnonymous(graded));
+
+function withoutNames(gradebook: Gradebook): Gradebook {
   const numbers = new Map(gradebook.files.map(({ path }, i) => [path, i + 1]));
   const hide = (path: string): string => `${withoutFileName(path)} (file ${numbers.get(path)})`;
   const files = gradebook.files.map(({ path, status, note }) =>

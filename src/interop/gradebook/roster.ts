@@ -7,14 +7,7 @@ import type { Assignment } from '../../course/assignments/assignment';
 import { normalizeStudentId } from '../../course/assignments/student-id';
 import { type AssignmentSubmission, parseSubmission } from '../../course/assignments/submission';
 import type { CollectedFile } from './collect-files';
-import {
-  isAnonymousAccount,
-  isSameName,
-  type Participant,
-  participantKey,
-  sharesNoNameWord,
-  withoutFileName,
-} from './participant';
+import { isSameName, type Participant, participantKey, sharesNoNameWord, withoutFileName } from './participant';
 
 const MAX_LISTED_PROBLEMS = 5;
 
@@ -41,9 +34,7 @@ export function buildRoster(assignment: Assignment, collected: readonly Collecte
   if (!uploads.some(({ submission }) => submission !== undefined)) {
     const problems = uploads
       .slice(0, MAX_LISTED_PROBLEMS)
-      .map(
-        ({ path, participant, note }) => `\n${isAnonymousAccount(participant) ? withoutFileName(path) : path}: ${note}`,
-      );
+      .map(({ path, note }) => `\n${withoutFileName(path)}: ${note}`);
     throw new LabError('bad-result', `No readable submission for “${assignment.title}” was found.${problems.join('')}`);
   }
   const uploadRank = ({ submission, status }: Upload): number =>

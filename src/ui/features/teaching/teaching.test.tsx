@@ -5,9 +5,13 @@ import { commands, page } from 'vitest/browser';
 import { parseAssignment } from '../../../course/assignments/assignment-file';
 import { draftFromFile } from '../../../course/lessons/editing/draft';
 import { LESSON_FORMAT } from '../../../course/lessons/lesson-schema';
-import type { Gradebook } from '../../../interop/gradebook/gradebook';
+import { collectFiles } from '../../../interop/gradebook/collect-files';
+import { type Gradebook, gradeClass } from '../../../interop/gradebook/gradebook';
+import { buildRoster } from '../../../interop/gradebook/roster';
 import { mount } from '../../testing/mount';
 import { ClassResults } from './gradebook/class-results';
+import { GradingPage } from './gradebook/grading-page';
+import { loadGradeSheet, useGrading } from './gradebook/grading-state';
 import { DraftStep } from './lesson-editor/draft-step';
 import { setDraft, useDraft } from './lesson-editor/draft-store';
 
@@ -30,6 +34,57 @@ describe('the results of a class', () => {
     expect(await save()).toContain(',1.5,7,');
     await page.getByLabelText('Number format').selectOptions(',');
     expect(await save()).toContain(';1,5;7;');
+  });
+});
+
+describe('a Moodle download', () => {
+  const FOLDER = 'src/integration/fixtures/grading/moodle-4.5';
+  const TYPED = /Namesake|Àccent|00100\d/;
+
+  /** Shows the download's grades without a sheet. Every replay counts as a pass. */
+  async function mountGraded(download: string): Promise<void> {
+    const assignment = parseAssignment(await commands.readFile(`${FOLDER}/assignment.json`));
+    const zip = Uint8Array.from(await commands.readFile(`${FOLDER}/${download}`, 'latin1'), (byte) =>
+      byte.charCodeAt(0),
+    );
+    const files = await collectFiles([{ path: download, sizeBytes: zip.length, read: async () => zip }]);
+    const gradebook = await gradeClass(assignment, buildRoster(assignment, files), async (jobs) =>
+      jobs.map(() => ({ status: 'solved', reason: '' })),
+    );
+
+    useGrading.setState({ ...useGrading.getInitialState(), assignment, gradebook }, true);
+    await mount(<GradingPage />);
+    await expect.element(page.getByRole('region', { name: 'Students' })).toBeVisible();
+  }
+
+  async function chooseSheet(name: string): Promise<void> {
+    await loadGradeSheet(new File([await commands.readFile(`${FOLDER}/${name}`)], name));
+    await expect.element(page.getByRole('region', { name: 'Grade sheet' })).toBeVisible();
+  }
+
+  it('of anonymous groups names nobody, before or after the worksheet is chosen', async () => {
+    await mountGraded('anonymous-groups-folders.zip');
+    expect(document.body.textContent).not.toMatch(TYPED);
+
+    await chooseSheet('anonymous-groups-worksheet.csv');
+    expect(document.body.textContent).not.toMatch(TYPED);
+    expect(page.getByRole('button', { name: 'Show names' }).query()).toBeNull();
+  });
+
+  it.each([
+    ['a worksheet with names', () => chooseSheet('groups-worksheet.csv')],
+    ['Show names', () => page.getByRole('button', { name: 'Show names' }).click()],
+  ])('of other groups shows the names after %s', async (_, reveal) => {
+    await mountGraded('groups-folders.zip');
+    await reveal();
+
+    await expect.element(page.getByRole('region', { name: 'Students' })).toMatchTextContent(TYPED);
+  });
+
+  it('of single students shows their names at once', async () => {
+    await mountGraded('plain-folders.zip');
+
+    await expect.element(page.getByRole('region', { name: 'Students' })).toMatchTextContent(/00100\d/);
   });
 });
 

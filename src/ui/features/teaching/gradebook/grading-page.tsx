@@ -1,6 +1,6 @@
 // The teacher's page for grading a Canvas or Moodle download.
 
-import { gradebookToShow } from '../../../../interop/gradebook/anonymity';
+import { anonymousGradebook, gradebookToShow, mayBeAnonymousGroups } from '../../../../interop/gradebook/anonymity';
 import { decimalMarkOf, WHICH_SHEET } from '../../../../interop/gradebook/fill-sheet';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
 import { getDroppedItems } from '../../../browser/dropped-items';
@@ -22,7 +22,8 @@ import {
 } from './grading-state';
 
 export function GradingPage() {
-  const { assignment, uploads, sheet, encodedSheet, allSeeds, progress, gradebook, error } = useGrading();
+  const { assignment, uploads, sheet, encodedSheet, allSeeds, progress, gradebook, error, showsNames } = useGrading();
+  const hidesNames = gradebook !== undefined && sheet === undefined && !showsNames && mayBeAnonymousGroups(gradebook);
 
   return (
     <PageFrame
@@ -79,9 +80,18 @@ export function GradingPage() {
       {gradebook !== undefined && sheet !== undefined && (
         <GradeSheetPanel key={sheet.content.text} {...sheet} gradebook={gradebook} />
       )}
+      {hidesNames && (
+        <section aria-label="Hidden names" className={PANEL_CLASS}>
+          <p>
+            The names are hidden, because this may be a download of groups that you mark anonymously. Only Moodle’s
+            grading worksheet shows that, so choose it as the grade sheet.
+          </p>
+          <Button onClick={() => useGrading.setState({ showsNames: true })}>Show names</Button>
+        </section>
+      )}
       {gradebook !== undefined && (
         <ClassResults
-          gradebook={gradebookToShow(gradebook, sheet?.content)}
+          gradebook={hidesNames ? anonymousGradebook(gradebook) : gradebookToShow(gradebook, sheet?.content)}
           defaultDecimalMark={likelyDecimalMark(sheet?.content)}
         />
       )}

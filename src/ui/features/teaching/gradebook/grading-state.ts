@@ -26,12 +26,19 @@ interface GradingState extends Inputs {
   readonly encodedSheet?: { readonly file: File; readonly encoding?: string; readonly error?: string } | undefined;
   /** For each row in which the teacher has chosen: whether it keeps the sheet's grade. */
   readonly choices: ReadonlyMap<SheetStudent, boolean>;
+  /** Whether the teacher has said that these submissions are not marked anonymously. */
+  readonly showsNames: boolean;
   readonly progress?: { readonly done: number; readonly total: number } | undefined;
   readonly gradebook?: Gradebook | undefined;
   readonly error?: string | undefined;
 }
 
-export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false, choices: new Map() }));
+export const useGrading = create<GradingState>()(() => ({
+  uploads: [],
+  allSeeds: false,
+  choices: new Map(),
+  showsNames: false,
+}));
 
 let running: AbortController | undefined;
 
@@ -39,6 +46,8 @@ let running: AbortController | undefined;
 export function changeGradingInputs(change: Partial<Inputs>): void {
   running?.abort();
   useGrading.setState({ ...change, choices: new Map(), gradebook: undefined, error: undefined, progress: undefined });
+  if (change.uploads !== undefined) useGrading.setState({ showsNames: false });
+
   const { assignment, uploads, allSeeds } = useGrading.getState();
   if (assignment === undefined || uploads.length === 0) return;
   running = new AbortController();
