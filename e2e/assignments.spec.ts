@@ -160,8 +160,8 @@ async function finishLesson(page: Page): Promise<void> {
 
 const CANVAS_SHEET =
   'Student,ID,SIS Login ID,Section,Quiz (1),Quorums (2)\nPoints Possible,,,,5,10\n"Lee, Ann",12,,A,4.50,\n"Lee, Ann",11,,A,,\n"Roe, Zoë",13,,A,EX,\nAbsent,14,,A,,\n';
-const filledCanvasSheet = ([a, b, c]: readonly string[]) =>
-  `Student,ID,SIS Login ID,Section,Quorums (2)\nPoints Possible,,,,10\n"Lee, Ann",12,,A,${b}\n"Lee, Ann",11,,A,${a}\n"Roe, Zoë",13,,A,${c}\nAbsent,14,,A,\n`;
+const filledCanvasSheet = (...rows: readonly string[]) =>
+  `Student,ID,SIS Login ID,Section,Quorums (2)\nPoints Possible,,,,10\n${rows.join('\n')}\n`;
 const moodleSheet = (grades: readonly string[]) =>
   `\ufeffIdentifier,"Full name",Grade,"Maximum Grade","Last modified (grade)"\r\n${grades.map((grade, i) => `"Participant ${i + 1}","A name",${grade},100.00,-\r\n`).join('')}`;
 
@@ -193,7 +193,7 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   await upload(page, 'Choose assignment file', 'quorums.json', file);
   await upload(page, 'Choose submissions', 'submissions.zip', zipSync({ 'leeann_11_901_work.json': work }));
   await upload(page, 'Choose grade sheet', 'canvas.csv', CANVAS_SHEET);
-  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet(['10', '', '']));
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet('"Lee, Ann",11,,A,10'));
 });
 
 test('the grader asks for a missing maximum or encoding, offers decimal commas and keeps a download anonymous', async ({
@@ -303,7 +303,9 @@ test('an assignment is built, submitted by three students and exported to Canvas
   };
   await upload(page, 'Choose submissions', 'submissions.zip', zipSync(canvas));
   await upload(page, 'Choose grade sheet', 'canvas.csv', CANVAS_SHEET);
-  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(filledCanvasSheet(['9', '7', '1']));
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(
+    filledCanvasSheet('"Lee, Ann",12,,A,7', '"Lee, Ann",11,,A,9', '"Roe, Zoë",13,,A,1'),
+  );
 
   const moodle = zipSync({
     'Ann Lee_1_assignsubmission_file/work.json': first,

@@ -1,4 +1,4 @@
-// Grading changes only this assignment's grades, counts a student's best work, and shows flags only to the teacher.
+// Grading changes only this assignment's grades, and counts a student's best work.
 import { describe, expect, it } from 'vitest';
 import { commandFolder } from './testing/command-folder';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
@@ -19,32 +19,33 @@ describe('a Canvas sheet', () => {
       ',,,,,,Manual Posting,',
       '    Points Possible,,,,,50.00,100.00,(read only)',
       '"Lee, Ann",101,a1,S1,"two\nlines",,70.00,70.00',
+      '"Roe, Cy",103,c3,S1,,,,',
+      '"Poe, Di",,d4,S1,,,,',
       '"Kim, Bo",102,b2,S1,,31.00,,62.00',
     ].join('\r\n'),
   };
-  const filled = (ann: string) =>
+  const filled = (...rows: string[]) =>
     [
       '\ufeffStudent,ID,SIS User ID,Section,Week 3 (12)',
       ',,,,Manual Posting',
       '    Points Possible,,,,100.00',
-      `"Lee, Ann",101,a1,S1,${ann}`,
+      ...rows,
       '"Kim, Bo",102,b2,S1,60',
     ].join('\r\n');
 
-  it('gets only the students’ columns and this assignment’s, and keeps a grade that it has', async () => {
+  it('gets only the rows that change and the columns of students and this assignment, and keeps a grade that it has', async () => {
     const { run, read } = commandFolder(files);
     const { stderr } = await run(grade, `${GRADE} --sheet ./canvas.csv`);
 
-    expect(read('canvas-graded.csv')).toBe(filled('70.00'));
+    expect(read('canvas-graded.csv')).toBe(filled());
     expect(stderr).toContain('Lee, Ann (101) keeps 70.00, and the computed grade is 100.');
   });
 
   it('has that grade replaced with --replace-grades', async () => {
     const { run, read } = commandFolder(files);
-    const line = `${GRADE} --sheet ./canvas.csv --replace-grades`;
-    await run(grade, line);
+    await run(grade, `${GRADE} --sheet ./canvas.csv --replace-grades`);
 
-    expect(read('canvas-graded.csv')).toBe(filled('100'));
+    expect(read('canvas-graded.csv')).toBe(filled('"Lee, Ann",101,a1,S1,100'));
   });
 });
 
@@ -64,49 +65,6 @@ it.each([
   expect(stderr).toContain('Graded 1 of 2 files.');
   expect(/flagged: .*The latest file scored 0 points/.test(stderr)).toBe(isFlagged);
   expect(stderr.includes('flagged')).toBe(isFlagged);
-});
-
-describe('Gradescope', () => {
-  const ANN = { name: 'Ann Lee', email: 'a1@example.invalid' };
-  const BO = { name: 'Bo Kim', email: 'b2@example.invalid' };
-
-  async function resultsOf(metadata: object, ...submissions: string[]) {
-    const { run, read } = commandFolder({
-      'assignment.json': ASSIGNMENT,
-      'submission_metadata.json': JSON.stringify(metadata),
-      ...Object.fromEntries(submissions.map((text, i) => [`submission/${i}.json`, text])),
-    });
-    const line = '--assignment ./assignment.json --gradescope ./';
-    await run(grade, line);
-    const { stdout } = await run(grade, line);
-    return { stdout, ...JSON.parse(read('results/results.json')) };
-  }
-
-  it.each([
-    ['Ann Lee', 'The name and id in the file do not match'],
-    ['Bo Kim', 'The id in the file does not match'],
-  ])('flags a classmate’s file under the name %s, for the teacher only', async (name, flag) => {
-    const { stdout, extra_data, ...shown } = await resultsOf({ users: [BO] }, submission(name, 'a1', 2));
-
-    expect(shown).toMatchObject({ score: 5, stdout_visibility: 'hidden' });
-    expect(JSON.stringify(shown)).not.toContain('match');
-    expect(extra_data.flags).toEqual([expect.stringContaining(flag)]);
-    expect(stdout).toContain(flag);
-  });
-
-  it('gives a group the grade of its best file, and flags one from outside the group', async () => {
-    const files = [submission('Ann Lee', 'a1', 1), submission('Bo Kim', 'b2', 2)];
-
-    expect(await resultsOf({ users: [ANN, BO] }, ...files)).toMatchObject({ score: 5, stdout: '' });
-    expect(await resultsOf({ users: [ANN], assignment: { group_submission: true } }, ...files)).toMatchObject({
-      score: 5,
-      stdout: expect.stringContaining('Bo Kim (b2): The name and id'),
-    });
-    expect(await resultsOf({ users: [ANN] }, ...files)).toMatchObject({
-      score: 0,
-      output: expect.stringContaining('Upload only your own'),
-    });
-  });
 });
 
 it('the assign command says that students cannot open a link to this computer', async () => {

@@ -112,10 +112,10 @@ it('a coding result from an earlier release gets the same verdict as before', as
 });
 
 it.each([
-  [homework('canvas.zip'), homework('canvas.csv'), ['10.00', '10', '3.33', '', '', '', '', '']],
+  [homework('canvas.zip'), homework('canvas.csv'), ['10.00', '10', '3.33']],
   [homework('moodle.zip'), homework('moodle.csv'), ['100', '33.33']],
-  [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
-  [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
+  [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33']],
+  [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33']],
 ])(
   'the grade command fills in a grade sheet without flagging any student (case %#)',
   async (download, sheet, grades) => {
@@ -128,7 +128,7 @@ it('a sheet that Excel saved in Windows-1252 needs --encoding, and is saved as U
   const inputs = [gradingCase('plain.zip'), gradingCase('canvas-excel.csv')] as const;
   await expect(gradesIn(...inputs)).rejects.toThrow(/encoding is not UTF-8.*--encoding.*CSV UTF-8/);
 
-  expect(await gradesIn(...inputs, '--encoding', 'windows-1252')).toEqual(['10', '3,33', '']);
+  expect(await gradesIn(...inputs, '--encoding', 'windows-1252')).toEqual(['10', '3,33']);
   expect(readFileSync(join(folder, 'sheet-graded.csv'), 'utf8')).toMatch(/^\ufeff[^\ufffd]+$/);
 });
 
@@ -190,7 +190,7 @@ describe('downloads from Moodle 4.5', () => {
     expect(existsSync(join(folder, 'sheet-graded.csv'))).toBe(false);
 
     const rows = await fill('plain-folders', textOf('gradebook-export-feedback'), '--maximum', '100');
-    expect(rows.map((row) => row[column])).toEqual(['21.43', '78.57', '-', '100']);
+    expect(rows.map((row) => row[column])).toEqual(['21.43', '78.57', '100']);
     expect(rows[0]?.['Assignment: Week 3 (Feedback)']).toContain('0 of 4');
     expect(messages()).toContain('Download grading worksheet');
     await expect(fill('plain-folders', '', '--maximum', '1,000')).rejects.toThrow('takes a positive number');

@@ -30,6 +30,8 @@ const NO = /^(No|Nein|Non|Nee|Não|Ne|Nej|Nei|Nie|Ei|Hayır|Нет|لا|いい�
 const CANVAS_STUDENT_HEADING =
   /^(Student|(Last|First)Name|ID|SIS (User|Login) ID|Integration ID|Root Account|Section)$/i;
 
+const POINTS_POSSIBLE = /^Points\s+Possible$/i;
+
 /** A grade in the sheet that is not the computed one, and that the teacher may want to keep. */
 export interface GradeDifference {
   readonly row: SheetStudent;
@@ -62,7 +64,7 @@ export interface FillOptions {
 }
 
 export interface FilledSheet {
-  /** A Moodle worksheet has only the filled rows, because importing a row as it was exported damages its comment. */
+  /** Has only the filled rows. Importing another would undo a change since the export, or damage its Moodle comment. */
   readonly text: string;
   /** The number of rows that got a new grade or comment which the course site will accept. */
   readonly filled: number;
@@ -105,7 +107,7 @@ function findCommentColumn({ headings, lms }: Sheet, column: number): number {
 }
 
 /** Canvas imports every column, and takes a blank or stale cell for a change. Undefined means all columns. */
-export function keptColumns({ lms, headings }: Sheet, column: number): readonly number[] | undefined {
+function keptColumns({ lms, headings }: Sheet, column: number): readonly number[] | undefined {
   if (lms !== 'Canvas') return undefined;
   return headings.flatMap((heading, i) => (i === column || CANVAS_STUDENT_HEADING.test(heading) ? i : []));
 }
@@ -197,10 +199,17 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
     notes.add(REASONS_NOTE);
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
 
-  const omitted = sheet.lms === 'Moodle' ? sheet.rows.filter((row) => !filled.has(row)) : [];
+  const omitted = sheet.rows.filter((row) => !filled.has(row) && !isCanvasHeaderRow(sheet, row));
   const text = editSheet(sheet, { values, omitted, columns: keptColumns(sheet, column) });
   return { text, filled: filled.size, unchanged, differences, notes: [...notes] };
 }
+
+/** Below its headings, Canvas has rows for posting policies and maximum points. They identify no student. */
+const isCanvasHeaderRow = ({ lms, headings }: Sheet, row: Row): boolean =>
+  lms === 'Canvas' &&
+  row.every(
+    ({ value }, i) => value === '' || POINTS_POSSIBLE.test(value) || !CANVAS_STUDENT_HEADING.test(headings[i] ?? ''),
+  );
 
 /** Whether a grade is surely the teacher's, or may be and has their remark. */
 const isTeachersGrade = (cause: GradeDifference['cause'], { remark }: PreviousGrading): boolean =>
@@ -267,8 +276,7 @@ export function decimalMarkOf({ rows, separator }: Sheet): string {
 function maximumPointsText({ lms, rows, headings }: Sheet, row: Row, column: number): string {
   if (lms !== 'Moodle')
     return (
-      rows.slice(0, 3).find((each) => each.some(({ value }) => /^Points\s+Possible$/i.test(value)))?.[column]?.value ??
-      ''
+      rows.slice(0, 3).find((each) => each.some(({ value }) => POINTS_POSSIBLE.test(value)))?.[column]?.value ?? ''
     );
   const named = headings.findIndex((heading) => /^Maximum Grade$/i.test(heading));
   const at = named < 0 ? column + 1 : named; // translated sheets: use the column after the grade

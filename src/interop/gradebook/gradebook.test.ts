@@ -222,11 +222,11 @@ describe('grading a Canvas download', () => {
     expect(eve).toMatchObject({ student: "'=cmd()\nEve", feedback: expect.stringContaining('Use the key cart:') });
   });
 
-  it('fills in only the grade cells of the Canvas grade sheet, and drops other assignments', () => {
+  it('fills in only the grade cells of the Canvas grade sheet, and drops other assignments and unchanged rows', () => {
     const sheet = `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,\r\n\r\n"Lee, Ann",1,"",,1\r\nEve,3,,,EX\r\nBo,4,,,2`;
     const { text, notes, differences } = fill(sheet, gradebook);
     expect(text).toBe(
-      `\ufeffStudent,ID,Section,Quorums (9)\r\n    Points Possible,,,3.00\r\n"Lee, Ann",2,"a\r\n""b""",3\r\n\r\n"Lee, Ann",1,"",3\r\nEve,3,,EX\r\nBo,4,,2`,
+      `\ufeffStudent,ID,Section,Quorums (9)\r\n    Points Possible,,,3.00\r\n"Lee, Ann",2,"a\r\n""b""",3\r\n\r\n"Lee, Ann",1,"",3\r\n`,
     );
     expect(differences).toMatchObject([{ inSheet: '1', computed: '3', isKept: false }]);
     expect(notes.join()).toMatch(/excused: Eve.*review: Bo/);
@@ -397,17 +397,27 @@ it.each([
   expect(reports).not.toMatch(/Zelda|Zoe|id-\d/);
 });
 
-/** Grades one finished lesson per path, and returns the sheet's last column, its notes and the flags. */
+it('the error about a download for another assignment has no file names, in case its groups are anonymous', async () => {
+  const files = { 'Team 2_2_assignsubmission_file/Zelda.json': solvedSubmission(assignmentOf(LESSON), 'Zelda', 'a1') };
+
+  await expect(grade(files, { ...assignmentOf(LESSON), id: 'other' })).rejects.toThrow(
+    'Team 2_2_assignsubmission_file: It is a submission for another assignment.',
+  );
+});
+
+/** Grades one finished lesson per path. Returns each row's grade, or `-` if it is omitted, the notes and the flags. */
 async function gradeWithSheet(sheet: string, files: Readonly<Record<string, readonly [name: string, id: string]>>) {
   const assignment = assignmentOf(LESSON);
   const texts = Object.entries(files).map(([path, [name, id]]) => [path, solvedSubmission(assignment, name, id)]);
   const gradebook = await grade(Object.fromEntries(texts), assignment);
   const { text, notes } = fill(sheet, gradebook);
+  const rowsOf = (csv: string) => Papa.parse<string[]>(csv, { skipEmptyLines: true }).data.slice(1);
+  const gradeOf = ([student]: readonly string[]) =>
+    rowsOf(text)
+      .find(([first]) => first === student)
+      ?.at(-1) || '-';
   return {
-    grades: Papa.parse<string[]>(text, { skipEmptyLines: true })
-      .data.slice(1)
-      .map((row) => row.at(-1) || '-')
-      .join(''),
+    grades: rowsOf(sheet).map(gradeOf).join(''),
     notes: notes.join('\n'),
     flags: reconcileWithSheet(gradebook, parseSheet(utf8(sheet))).students.flatMap(({ flags }) => flags),
   };
@@ -470,7 +480,7 @@ it.each([
     ['Participant 5', 'Cy', 'Ann Bo', ''],
   ]);
   const files = { [`${name}_5_assignsubmission_file/a.json`]: ['Bo', 'b2'] } as const;
-  expect(await gradeWithSheet(sheet, files)).toMatchObject({ grades: '11', flags: [] });
+  expect(await gradeWithSheet(sheet, files)).toMatchObject({ grades: '11-', flags: [] });
 });
 
 it.each([

@@ -140,18 +140,17 @@ async function checkClass(seed: number): Promise<void> {
   const sheet = parseSheet(bytes, { encoding: isExcel ? 'windows-1252' : undefined });
   const { text, notes, filled } = fillSheet(sheet, findGradeColumn(sheet, ASSIGNMENT.title), gradebook);
   const after = Papa.parse<string[]>(text, { delimiter, skipEmptyLines: true }).data;
-  const omitsRows = sheet.lms === 'Moodle' && !notes[0]?.startsWith('No row matches');
+  const omitsRows = !notes[0]?.startsWith('No row matches');
   expect(after).toHaveLength(head.length + (omitsRows ? filled : rows.length));
   expect(after.slice(0, head.length)).toEqual(head);
+  const exported = rows.map(({ cells }) => cells);
+  for (const row of after.slice(head.length)) expect(exported).toContainEqual(row.with(GRADE_COLUMN, ''));
   const sameNumber = (id: string) =>
     course.students.filter((each) => each.id.replace(/^0+/, '') === id.replace(/^0+/, ''));
-  for (const [i, { student, cells, label }] of rows.entries()) {
+  for (const { student, cells, label } of rows) {
     const where = `seed ${seed}, ${course.download}, ${label}`;
-    const row = omitsRows
-      ? (after.find(([identifier]) => identifier === cells[0]) ?? cells)
-      : (after[head.length + i] ?? []);
+    const row = after.find((each) => `${each.with(GRADE_COLUMN, '')}` === `${cells}`) ?? cells;
     const grade = row[GRADE_COLUMN] ?? '';
-    expect(row.with(GRADE_COLUMN, ''), where).toEqual(cells);
     const own = course.files.filter(({ group }) => group === student.group);
     const gradeOf = ({ points }: { points: number }) => `${points}`.replace('.', isExcel ? ',' : '.');
     if (grade !== '') expect(own.map(gradeOf), where).toContain(grade);

@@ -176,17 +176,17 @@ function splitRows(text: string, separator: string): readonly Row[] {
 }
 
 interface SheetEdit {
-  readonly values?: ReadonlyMap<Cell, string>;
-  readonly omitted?: readonly Row[];
+  readonly values: ReadonlyMap<Cell, string>;
+  readonly omitted: readonly Row[];
   /** The indexes of the columns to keep. Undefined keeps all. */
   readonly columns: readonly number[] | undefined;
 }
 
 /** Returns the sheet's text with new `values`, and without the rows `omitted`. Other cells stay as they were written. */
-export function editSheet({ text, separator }: Sheet, { values, omitted = [], columns }: SheetEdit): string {
+export function editSheet({ text, separator }: Sheet, { values, omitted, columns }: SheetEdit): string {
   const quoted = (value: string): string =>
     value.includes(separator) || /["\s]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
-  const edited = new Map([...(values ?? [])].map(([{ start }, value]) => [start, quoted(value)]));
+  const edited = new Map([...values].map(([{ start }, value]) => [start, quoted(value)]));
   const omittedStarts = new Set(omitted.map(([first]) => first?.start));
 
   // `Sheet.rows` lacks the header and nearly empty rows, such as Canvas's posting policies.
