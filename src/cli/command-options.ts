@@ -31,10 +31,10 @@ const gradingLimit = wholeNumber(1, 999_999);
 /** Collects the values of an option that may be repeated. */
 const repeated = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
 
+const port = numberParser('a number from 0 (any free port) to 65535', isPort);
+
 const portOption = () =>
-  new Option('--port <n>', 'the first port to try; 0: any free port')
-    .argParser(numberParser('a number from 0 (any free port) to 65535', isPort))
-    .default(DEFAULT_PORT);
+  new Option('--port <n>', 'the first port to try; 0: any free port').argParser(port).default(DEFAULT_PORT);
 
 const jobsOption = (max: number) =>
   new Option('--jobs <n>', 'worker threads')
@@ -48,7 +48,7 @@ const COUCHDB_LOGIN = 'which it only reads; login: COUCHDB_USER, COUCHDB_PASSWOR
 export const pageCommand = () =>
   new Command('page')
     .description('serves the page and prints its address; this is the default')
-    .addOption(portOption())
+    .option('--port <n>', `the first port to try; 0: any free port (default: only ${DEFAULT_PORT})`, port)
     .option('--open', 'opens it in the browser');
 
 export const labCommand = () =>
@@ -93,8 +93,7 @@ export const gradeCommand = () =>
     .option('--sheet <file>', 'Moodle’s grading worksheet or Canvas’s gradebook export; filled in as NAME-graded.csv')
     .option('--column <name>', "the sheet's grade column, if it is not detected")
     .option('--maximum <points>', 'the maximum grade on the course site, required for a sheet that states none')
-    .option('--keep-grades', 'the default: keeps each grade in the sheet that you may have given or remarked on')
-    .option('--replace-grades', 'replaces those too, except a grade that the sheet’s comment shows to be yours')
+    .option('--replace-grades', 'replaces the sheet’s grades too, except one that its comment shows to be yours')
     .option('--answers <file>', 'saves each student’s problems, answers and tries as text, and the written reasons')
     .option('--files <file>', 'saves a CSV that says what happened to each file')
     .option('--all-seeds', 'replays all 40 seeds of each solution in an assignment instead of a sample')
