@@ -24,6 +24,7 @@ import { ask } from '../browser/question-toast';
 import { toast } from '../browser/toast';
 import { holdClock, playbackOf } from '../playback/store';
 import {
+  classEndOf,
   type History,
   historyOf,
   historyUntil,
@@ -235,16 +236,19 @@ async function replaceMainLab(old: ObservableLab, target: Target, control: Rewin
   const { lab, failure } = await rewindPageLab(old, target.state, control);
 
   const history = failure === undefined ? target.history : historyAfter(failure, old, target);
-  const onReached = failure?.stored === 'old' ? undefined : target.onReached;
+  const onReached = failure === undefined || failure.stored === 'new' ? target.onReached : undefined;
   continueWith(old, lab, { ...target, history, onReached }, () => replaceLab(MAIN_RUN, { lab }));
   return failure;
 }
 
 /** As after a reload, the actions remain, but none can be redone. */
-function historyAfter({ stored }: RewindFailure, old: ObservableLab, target: Target): History {
+function historyAfter({ stored }: RewindFailure, old: ObservableLab, { action, history }: Target): History {
   if (stored === 'unknown') return { actions: [] };
-  const { actions, classEnd } = stored === 'new' ? target.history : historyOf(old);
-  return { actions, classEnd };
+  if (stored === 'old') return { actions: latestActions(old), classEnd: classEndOf(old) };
+
+  const isUndone = history.undone?.action === action;
+  const actions = isUndone ? latestActions(old).slice(0, -1) : [...latestActions(old), action];
+  return { actions, classEnd: history.classEnd };
 }
 
 async function replaceRun(old: ObservableLab, target: Target, control: RewindControl): Promise<undefined> {
