@@ -13,6 +13,7 @@ export function workOfLesson(lesson: Lesson): Work {
   return {
     nodes: Math.max(...scenes.map(({ nodes }) => nodes)),
     labMs: clusters * scenes.reduce((sum, { labMs }) => sum + labMs, 0),
+    requests: clusters * scenes.reduce((sum, { requests }) => sum + requests, 0),
     exchanges: clusters * scenes.reduce((sum, { exchanges }) => sum + exchanges, 0),
   };
 }
