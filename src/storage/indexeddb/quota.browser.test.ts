@@ -4,6 +4,7 @@ import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { expect, it, onTestFinished } from 'vitest';
 import type { LabError } from '../../base/lab-error';
 import { type Engine, openEngine } from '../engine/engine';
+import { hasRoomFor } from './free-space';
 import { indexedDbDisk } from './indexeddb-disk';
 import { startTimer } from './testing/timers';
 
@@ -90,4 +91,16 @@ it('a disk over its quota is read-only, even after a restart, until space is fre
   expect(await codeOf(write)).toBe('done');
   await next.close();
   expect(await (await open()).get(Uint8Array.of(255))).toHaveLength(5_000_000);
+}, 120_000);
+
+it('a trial write finds out whether data fits, and uses up no room', async () => {
+  const other = await OtherDatabase.open();
+  onTestFinished(() => other.remove());
+  await other.fill(10_000_000);
+
+  const megabytes = (count: number) => Array.from({ length: count / 2 }, () => randomBytes(2_000_000));
+  for (const _round of [1, 2, 3]) {
+    expect(await hasRoomFor(megabytes(14))).toBe(false);
+    expect(await hasRoomFor(megabytes(6))).toBe(true);
+  }
 }, 120_000);
