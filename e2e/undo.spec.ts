@@ -156,6 +156,31 @@ test('the cluster plays on after an Undo, unless the user waits between actions'
   await put(page, 'cart', 'pen');
 });
 
+// The leak that node-worker.ts describes depends on timing, so this also checks that its cause is absent.
+test('Undo and a new cluster leave no worker of the old cluster behind', async ({ page }) => {
+  const workersOf = (script: string) => page.workers().filter((worker) => worker.url().includes(script));
+  const messages: string[] = [];
+  page.on('console', (message) => messages.push(message.text()));
+  await openPage(page);
+  await put(page, 'cart', 'pen');
+
+  for (const replace of [() => undo(page, 'the put of “cart”'), () => createLab(page, {}, { executor: 'workers' })]) {
+    const old = [...workersOf('conductor.worker'), ...workersOf('node.worker')];
+    expect(old).toHaveLength(6);
+    await old[0]?.evaluate(() => {
+      const { terminate } = Worker.prototype;
+      Worker.prototype.terminate = function () {
+        console.info('The conductor terminates a node.');
+        terminate.call(this);
+      };
+    });
+
+    await replace();
+    await expect.poll(() => page.workers().filter((worker) => old.includes(worker)).length).toBe(0);
+    expect(messages).not.toContain('The conductor terminates a node.');
+  }
+});
+
 test('Undo shortens a branch, and leaves the record that the user has named whole', async ({ page }) => {
   await openQuiet(page);
   await runCommand(page, 'Crash n1');

@@ -9,6 +9,16 @@ interface PendingRequest {
   readonly reject: (error: LabError) => void;
 }
 
+let isParentEnding = false;
+
+/**
+ * Call this in a worker that is about to be terminated, which ends the node workers inside it too. Chromium never ends
+ * a worker that is terminated just as one of its own is ending, and leaks the threads and memory of both.
+ */
+export function endNodeWorkersWithParent(): void {
+  isParentEnding = true;
+}
+
 export class NodeWorker {
   readonly #worker: Worker;
   #waiting: PendingRequest | undefined;
@@ -54,7 +64,7 @@ export class NodeWorker {
 
   terminate(reason: LabError): void {
     this.#rejectRequests(reason);
-    this.#worker.terminate();
+    if (!isParentEnding) this.#worker.terminate();
   }
 
   #rejectRequests(reason: LabError): void {

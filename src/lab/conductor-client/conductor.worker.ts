@@ -3,6 +3,7 @@
 
 import { LabError } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
+import { endNodeWorkersWithParent } from '../../cluster/executors/node-worker';
 import { SpareWorkers } from '../../cluster/executors/spare-workers';
 import { serveWorker } from '../workers/worker-rpc';
 import type { CallArguments, CallName, CallResult, Feed, OpenResult } from './conductor-port';
@@ -35,7 +36,11 @@ const conductorWorker = {
     const { value, part } = await requireService().call('submit', commands.map(unpackLinks));
     return { value: value.map(({ at, command }) => ({ at, command: packLinks(command) })), part };
   },
-  close: (): Promise<void> => requireService().close(),
+  /** REQUIRES: the caller terminates this worker afterwards. */
+  close(): Promise<void> {
+    endNodeWorkersWithParent();
+    return requireService().close();
+  },
 };
 
 export type ConductorWorker = typeof conductorWorker;
