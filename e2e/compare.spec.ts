@@ -69,6 +69,19 @@ test('a crash that followed a put follows it in the slower design too', async ({
   await expect(page.locator('[data-differs]')).toHaveCount(0);
 });
 
+test('a new design starts from the user’s settings, and is named after what was changed', async ({ page }) => {
+  await openQuiet(page, { r: 3 });
+  await inPage(page, (lab) => lab.put('cart', 'pen'));
+  await openCompare(page);
+
+  await press(page, 'Add a design');
+  await expect(page.getByLabel('R: read quorum')).toHaveValue('3');
+  await expect(page.getByLabel('W: write quorum')).toHaveValue('2');
+  await page.getByLabel('Conflicts').selectOption('last-write-wins');
+  await press(page, 'Run design');
+  await expect(page.getByRole('heading', { level: 3 }).last()).toHaveText('sloppy quorum, last-write-wins');
+});
+
 test('rows have the figures of Node, survive an edit and a reload, and are shared', { tag: '@nightly' }, async ({
   page,
 }) => {
@@ -103,7 +116,7 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
   await press(page, 'Run design');
   await expect(figure(page, 2, 'failed')).toBeVisible();
   const rows = await designs(page).allTextContents();
-  expect(rows[2]).toContain(`${name}sloppy quorum · R = 1 · W = 3`);
+  expect(rows[2]).toContain(`${name}sloppy quorum · W = 3`);
 
   await figure(page, 0, 'staleReads').click();
   await expect(page.getByRole('region', { name: 'Selected request' })).toContainText('stale read');

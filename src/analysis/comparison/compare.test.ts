@@ -55,7 +55,7 @@ test.each([{}, { consistency: 'cp' }, { r: 1, w: 1, conflicts: 'last-write-wins'
 
 test('a hand-made run differs in the put on the minority side, and in what the key finally holds', async () => {
   const scenario = await record(SPLIT);
-  const designs = [{}, contrastingDesign({ scenario, designs: [{}] })];
+  const designs = [{}, contrastingDesign(scenario)];
   const rows = await Promise.all(designs.map((design) => runDesign(scenario, design, 1)));
 
   const differing = outcomeLines(rows.map(({ outcomes }) => outcomes)).filter(({ differs }) => differs);
@@ -217,6 +217,18 @@ test('a design is not named after an R and a W that its requests do not use', ()
   expect(labelDesigns({ scenario, designs }).map(({ name }) => name)).toEqual([
     'each request’s own R and W',
     'R = 3, W = 1',
+  ]);
+});
+
+test('a name that has no room for all differences has those from the scenario’s own settings', () => {
+  const scenario = validateScript({ steps: SPLIT });
+  const changes = [{}, { consistency: 'ca' }, { conflicts: 'last-write-wins' }, { r: 1 }];
+  const designs = changes.map((config) => ({ config }));
+  expect(labelDesigns({ scenario, designs }).map(({ name }) => name)).toEqual([
+    'sloppy quorum, R = 2, W = 2',
+    'all replicas, R = 3, W = 3',
+    'last-write-wins',
+    'R = 1',
   ]);
 });
 

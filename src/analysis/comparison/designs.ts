@@ -51,8 +51,8 @@ export function changesFor(scenario: Scenario, settings: Settings): Fields {
   return Object.fromEntries([...changed, 'n', 'r', 'w'].map((name) => [name, to[name] ?? null]));
 }
 
-/** Returns a possible design that the comparison does not have yet. */
-export function contrastingDesign({ scenario, designs }: Comparison): Design {
+/** Returns a possible design that differs from the scenario's own. */
+export function contrastingDesign(scenario: Scenario): Design {
   const { consistency, conflicts, n, hintedHandoff, readRepair } = baseSettingsOf(scenario);
   const majority = Math.floor(n / 2) + 1;
   const candidates: readonly Fields[] = [
@@ -64,10 +64,10 @@ export function contrastingDesign({ scenario, designs }: Comparison): Design {
     { readRepair: !readRepair },
   ];
 
-  const present = designs.map((design) => checkDesign(scenario, design));
+  const own = checkDesign(scenario, {});
   const config = candidates.find((each) => {
     const check = checkDesign(scenario, { config: each });
-    return check.accepted && !present.some((other) => isSame(other, check));
+    return check.accepted && !isSame(check, own);
   });
   return { config, ...(hasOwnQuorums(scenario) && { quorum: 'cluster' }) };
 }
@@ -88,6 +88,7 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
     const check = checkDesign(scenario, design);
     return flattenSettings(check.accepted ? check.settings : { ...base, ...design.config });
   });
+  const baseValues = flattenSettings(base);
   const paths = [...new Set(['design', ...all.flatMap((values) => [...values.keys()])])];
   const differing = paths.filter((path) => all.some((values) => !isSame(values.get(path), all[0]?.get(path))));
   const shown = differing.includes('nodes') ? differing.filter((path) => path !== 'members') : differing;
@@ -106,7 +107,13 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
     if (quorum !== undefined && quorum !== 'cluster') differences.push(`R = W = ${quorum}`);
     if (keys !== undefined) differences.push(`traffic on ${countText(keys, 'key')}`);
 
-    return { name: name ?? (differences.slice(0, NAMED_DIFFERENCES).join(', ') || `Design ${i + 1}`), differences };
+    // A name that is cut short must not lose what the design changes to the settings that it leaves alone.
+    const unchanged = named
+      .filter((path) => isSame(values.get(path), baseValues.get(path)))
+      .flatMap((path) => settingText(path, values.get(path), all));
+    const changes = differences.filter((difference) => !unchanged.includes(difference));
+    const inName = differences.length > NAMED_DIFFERENCES && changes.length > 0 ? changes : differences;
+    return { name: name ?? (inName.slice(0, NAMED_DIFFERENCES).join(', ') || `Design ${i + 1}`), differences };
   });
 
   return labels.map((label, i) => {

@@ -7,7 +7,6 @@ import {
   MAX_DESIGNS,
   seedsOf,
 } from '../../../../analysis/comparison/comparison';
-import { contrastingDesign } from '../../../../analysis/comparison/designs';
 import { summarise } from '../../../../analysis/comparison/report';
 import { countOf } from '../../../../base/text/count-of';
 import type { Run } from '../../../../lab/runs/run-file';
@@ -114,7 +113,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
       {edited !== undefined && (
         <DesignDialog
           scenario={scenario}
-          design={designs[edited] ?? contrastingDesign(comparison)}
+          design={designs[edited] ?? {}}
           isNew={edited === designs.length}
           onApply={(design) => replaceDesign(edited, design)}
           onRemove={designs.length > 1 && edited < designs.length ? () => replaceDesign(edited) : undefined}
