@@ -388,7 +388,6 @@ async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<Ri
 
 function own(name: string, lab: RingLab, cancelRestore: () => void): RingLab {
   const offRelay = relayLab(name, lab);
-  const offPersistence = requestPersistence(lab);
   const offHidden = onPageHidden(() => saveClock(name, lab));
   // A tab that crashes is not hidden first, and a response writes nothing to the disks.
   const offResponses = lab.on('events', (events) => {
@@ -398,7 +397,6 @@ function own(name: string, lab: RingLab, cancelRestore: () => void): RingLab {
     lab,
     name,
     detach: (isRewound) => {
-      offPersistence();
       cancelRestore();
       offRelay(isRewound);
       offHidden();
@@ -414,19 +412,4 @@ async function closeOwnedLab(problem: string, isRewound = false): Promise<void> 
   owned = undefined;
   was?.detach(isRewound);
   await was?.lab.close(problem);
-}
-
-/**
- * Asks the browser not to evict the cluster's data. This may prompt the user, so it is deferred until the first write.
- * Returns a function that cancels the deferred request.
- */
-function requestPersistence(lab: ObservableLab): () => void {
-  if (lab.executor !== 'workers') return () => undefined;
-  const off = lab.on('events', (events) => {
-    if (!events.some(({ kind }) => kind === 'VersionMinted')) return;
-    off();
-    // If persistence is denied or unsupported, the data is kept on a best-effort basis.
-    void navigator.storage?.persist?.().catch(() => undefined);
-  });
-  return off;
 }

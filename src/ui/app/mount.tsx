@@ -7,11 +7,17 @@ import { surviveTranslation } from '../browser/page-translation';
 import { ErrorBoundary } from '../components/error-boundary';
 import { ViewControlsContext } from '../context/view-controls';
 import { persistForms } from '../state/persist-forms';
+import { requestPersistenceOnWrite, watchForFirstInput } from '../state/persistent-storage';
+import { useRuns } from '../state/runs';
 import { App } from './app';
 import { FEATURE_CONTROLS } from './feature-controls';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
+  watchForFirstInput();
+  useRuns.subscribe(({ mainLab }, before) => {
+    if (mainLab !== undefined && mainLab !== before.mainLab) requestPersistenceOnWrite(mainLab);
+  });
   watchForBlockedForms();
   surviveTranslation();
   mountAnnouncer();

@@ -5,6 +5,7 @@ import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
 import { type Enrolment, latestEnrolment, readEnrolments, useOwner } from './enrolments';
+import { requestPersistence } from './persistent-storage';
 import { assignmentRoute } from './routes';
 import { followOwner } from './student-documents';
 
@@ -50,6 +51,7 @@ export const storedProgress = followOwner<Progress>({
   schema: storedSchema,
   empty: NO_PROGRESS,
   merge: mergeProgress,
+  isOwnWork: () => false, // watching the demo is progress too
 });
 
 export const useProgress = storedProgress.useValue;
@@ -66,8 +68,10 @@ export const enrolmentsWithLesson = (lesson: string): readonly Enrolment[] =>
 /** The student may have enrolled for a lesson's assignment under another id than they signed in with. */
 function addLessonProgress(lesson: string, more: Partial<Progress>): void {
   addProgress(more);
-  for (const { owner } of enrolmentsWithLesson(lesson))
+  for (const { owner } of enrolmentsWithLesson(lesson)) {
     if (owner !== useOwner.getState()) void addProgressOf(owner, more);
+    requestPersistence(); // this progress earns points
+  }
 }
 
 export const markLessonDone = (lesson: string): void => addLessonProgress(lesson, { lessons: [lesson] });

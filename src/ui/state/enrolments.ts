@@ -67,6 +67,7 @@ export const storedStudents = new WorkDocument<z.output<typeof studentsSchema>>(
   name: 'students',
   schema: studentsSchema,
   empty: { enrolments: [], heirs: [] },
+  isOwnWork: () => false,
   merge: (stored, changed, base) => ({
     enrolments: mergeEnrolments(stored.enrolments, changed.enrolments, base.enrolments),
     heirs: [...new Set([...stored.heirs, ...changed.heirs])],
@@ -95,6 +96,7 @@ const storedSignIn = new WorkDocument<SignIn>({
   name: 'sign-in',
   schema: signInSchema,
   empty: { owner: NO_STUDENT, persons: [], distinct: [] },
+  isOwnWork: () => false,
   merge(stored, changed, base) {
     const newer = <Key extends keyof SignIn>(key: Key) => (isEqual(changed[key], base[key]) ? stored : changed)[key];
     return { owner: newer('owner'), persons: newer('persons'), distinct: newer('distinct') };

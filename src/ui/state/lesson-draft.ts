@@ -9,6 +9,7 @@ export const storedLessonDraft = new WorkDocument<z.output<typeof draftSchema>>(
   name: 'lesson-draft',
   schema: draftSchema,
   empty: { isEdited: false },
+  isOwnWork: ({ isEdited }) => isEdited,
   async loadReader() {
     const editing = await import('../../course/lessons/editing/draft');
     return (draft) => (draft.lesson === undefined || editing.draftSchema.safeParse(draft).success ? draft : undefined);

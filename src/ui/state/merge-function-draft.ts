@@ -15,6 +15,7 @@ export const storedMergeFunction = new WorkDocument<z.output<typeof draftSchema>
   schema: draftSchema,
   empty: { options: {} },
   merge: (_, changed) => changed, // the debugger keeps the other tab's function among its earlier work
+  isOwnWork: () => false, // it copies the debugger's form, which knows whether the user has edited it
   fromLegacy: ([text, options]) => ({ text, options }),
 });
 

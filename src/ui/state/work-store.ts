@@ -6,7 +6,6 @@ import { tryIgnoringLabError } from '../../base/lab-error';
 import { textDigest } from '../../base/sha256';
 import { tryParseJson } from '../../base/text/json-text';
 import { isSameId } from '../../course/assignments/student-id';
-import { IS_EMBED } from '../browser/embedding';
 import { attemptSchema, legacyAttempts, legacySolutions, readLegacyCode, solutionSchema } from './legacy-work';
 import { inheritedDocument, ownedDocument } from './student-documents';
 import { type DocumentKind, isEqual, type WorkDocument } from './work-document';
@@ -15,15 +14,6 @@ import { type DocumentKind, isEqual, type WorkDocument } from './work-document';
 export interface Owned {
   readonly owner: string;
   readonly studentId: string;
-}
-
-let hasRequestedPersistence = false;
-
-/** Asks the browser, once per page, not to evict this site's storage. It may refuse, so the page still warns. */
-export function requestPersistence(): void {
-  if (hasRequestedPersistence || IS_EMBED) return;
-  hasRequestedPersistence = true;
-  void navigator.storage?.persist?.().catch(() => undefined);
 }
 
 export const documentName = (kind: string, identity: string): string => `${kind}/${textDigest(identity).slice(0, 24)}`;
@@ -116,11 +106,7 @@ export function useWork<T>(work: WorkDocument<T>, label?: string): T | undefined
   useEffect(() => {
     void work.refresh().then(() => setLoaded(work));
     work.offerDisplaced(label);
-    const unsubscribe = work.useValue.subscribe(requestPersistence);
-    return () => {
-      unsubscribe();
-      work.offerDisplaced(undefined);
-    };
+    return () => work.offerDisplaced(undefined);
   }, [work, label]);
 
   return loaded === work ? value : undefined;

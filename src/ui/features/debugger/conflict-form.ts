@@ -104,6 +104,7 @@ const storedWork = new WorkDocument<Work>({
     replaced: z.array(formSchema).catch([]).parse(replaced),
   }),
   isPerTab: true,
+  isOwnWork: ({ form }) => form.isEdited,
 });
 
 let loading: Promise<void> | undefined;

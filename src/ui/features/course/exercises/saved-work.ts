@@ -12,7 +12,7 @@ import type { Solution } from '../../../session/open-exercise';
 import { markExerciseSolved } from '../../../state/course-progress';
 import { type Enrolment, findEnrolment, NO_STUDENT, useOwner } from '../../../state/enrolments';
 import { attemptSchema } from '../../../state/legacy-work';
-import { practiceDocument, requestPersistence, variantDocument } from '../../../state/work-store';
+import { practiceDocument, variantDocument } from '../../../state/work-store';
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
 
@@ -50,7 +50,6 @@ export function saveAttempt(work: StudentWork, hints: number): void {
   };
   const stored = documentOf(work.task);
   stored.set({ ...stored.value, attempt });
-  requestPersistence();
   if (currentHash() === `#${work.task.link}`)
     writeEntry('replace', { state: { ...attempt, attemptOwner: ownerOf(work.task) } });
 }

@@ -8,6 +8,7 @@ import { buildThumbnail } from '../../../../lab/runs/run-thumbnail';
 import { type AutosaveRecord, autosaveRun } from '../../../../lab/runs/saved-runs';
 import type { LabEvent } from '../../../../trace/events/event';
 import { setUnsaved } from '../../../browser/unsaved-work';
+import { requestPersistence } from '../../../state/persistent-storage';
 import {
   changeRun,
   checkRecords,
@@ -55,6 +56,7 @@ export function saveNow(open: OpenRun): Promise<AutosaveRecord | undefined> {
   if (!open.isAutosaved || !hasOwnCommands(open)) return previous;
   if (isRecordMissing(open) && !hasUnsavedCommands(open)) return previous; // only new work undoes a deletion
 
+  requestPersistence();
   const run = resumableRun(open);
   const sketch = buildThumbnail(open.lab);
   const saving = previous.then(async (record) => {

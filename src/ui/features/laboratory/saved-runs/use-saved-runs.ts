@@ -11,6 +11,7 @@ import {
 } from '../../../../lab/runs/saved-runs';
 import { saveJson } from '../../../browser/download';
 import { withErrorToast } from '../../../browser/toast';
+import { requestPersistence } from '../../../state/persistent-storage';
 import { checkRecords } from '../../../state/runs';
 import { runFileName } from '../sharing/run-names-and-links';
 
@@ -43,7 +44,10 @@ export function useSavedRuns() {
     const runAndRefresh = (change: () => Promise<unknown>): Promise<void> =>
       withErrorToast(change).then(checkRecords).then(read);
     return {
-      rename: ({ id }, name) => void runAndRefresh(() => renameSavedRun(id, name)),
+      rename: ({ id }, name) => {
+        requestPersistence();
+        void runAndRefresh(() => renameSavedRun(id, name));
+      },
       downloadFile: (saved) =>
         void runAndRefresh(async () => {
           const name = savedRunName(saved);

@@ -18,6 +18,7 @@ import { isBuiltInLesson } from '../../../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
+import { requestPersistence } from '../../../state/persistent-storage';
 import { shownRun, useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { SaveImageButtons } from '../image-export/save-image-buttons';
@@ -131,6 +132,7 @@ function SharedRunDialog({
   const named = { ...withViews(opened, viewChoice, isLesson ? [] : views), name: name === '' ? defaultName : name };
   const saveInBrowser = async () => {
     setSaving(true); // prevent a double click from saving twice
+    requestPersistence();
     await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
   };

@@ -36,7 +36,6 @@ import {
 } from '../../../state/enrolments';
 import { assignmentRoute, designTaskRoute } from '../../../state/routes';
 import { isEqual, useFailedSaves } from '../../../state/work-document';
-import { requestPersistence } from '../../../state/work-store';
 import { SaveFailure } from '../../course/items/save-failure';
 import { type Answer, type Identity, nextQuestion, type Question } from './identity';
 import { IdentityQuestion } from './identity-question';
@@ -305,10 +304,6 @@ function AssignmentProgress({
 
 function SaveStatus({ hashes, savedHashes }: Readonly<Record<'hashes' | 'savedHashes', readonly string[]>>) {
   const unsaved = hashes.filter((hash) => !savedHashes.includes(hash)).length;
-  useEffect(() => {
-    if (unsaved > 0) requestPersistence(); // finishing a lesson does not request it
-  }, [unsaved]);
-
   const hasFailed = useFailedSaves((failed) => failed.length > 0);
   if (hasFailed && unsaved > 0) return <SaveFailure />;
 
