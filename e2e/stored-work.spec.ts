@@ -4,7 +4,7 @@ import type { Frame, Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { serve } from '../src/cli/serve.mjs';
 import { startHostSite } from './support/host-site';
-import { inPage } from './support/lab-page';
+import { inPage, toast } from './support/lab-page';
 import { asksBeforeClosing, logInAgain, storedWork } from './support/stored-work';
 import { expect, ownOrigins, test } from './support/test';
 
@@ -150,17 +150,55 @@ test('two tabs share a draft, and keep each other’s work in the debugger', asy
   await expect(field(page, 'Base')).toHaveValue('"plum"');
 });
 
-test('typing survives a reload before it is saved, and the tab asks only after a failure', async ({ page }) => {
-  await page.goto('/#assign');
-  await expect(titleOf(page)).toBeVisible();
-  // A transaction that never ends keeps the page's own from starting.
-  await page.evaluate(async () => {
+/** Keeps a transaction open, so that the page's own cannot start, until the body has `data-saves`. */
+const delaySaves = (page: Page): Promise<void> =>
+  page.evaluate(async () => {
     const opening = indexedDB.open('ringside-work');
     await new Promise((resolve) => opening.addEventListener('success', resolve));
     const store = opening.result.transaction('documents', 'readwrite').objectStore('documents');
-    const keepBusy = (): void => store.count().addEventListener('success', keepBusy);
+    const keepBusy = (): void => {
+      if (!('saves' in document.body.dataset)) store.count().addEventListener('success', keepBusy);
+    };
     keepBusy();
   });
+
+test('typing that is being saved and does not fit into localStorage is reported as not saved yet', async ({ page }) => {
+  const warning = toast(page).filter({ hasText: 'Your latest work is not saved yet' });
+  await page.goto('/#assign');
+  await expect(titleOf(page)).toBeVisible();
+  await delaySaves(page);
+  await page.evaluate(() => {
+    for (let size = 1 << 23; size >= 1; size >>= 1) {
+      try {
+        localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
+      } catch {
+        // a smaller entry may still fit
+      }
+    }
+  });
+
+  await titleOf(page).fill('Typed');
+  await page.evaluate(() => dispatchEvent(new Event('pagehide')));
+  await expect(warning).toBeVisible();
+  expect(await asksBeforeClosing(page)).toBe(true);
+
+  await page.evaluate(() => document.body.setAttribute('data-saves', ''));
+  await expect(warning).toBeHidden();
+  expect(await storedWork(page, 'assignment-draft')).toContain('Typed');
+  expect(await asksBeforeClosing(page)).toBe(false);
+
+  // A tab that is closed while it is visible must ask before it is hidden.
+  await page.evaluate(() => document.body.removeAttribute('data-saves'));
+  await delaySaves(page);
+  await titleOf(page).fill('Typed again');
+  expect(await asksBeforeClosing(page)).toBe(true);
+  await expect(warning).toBeVisible();
+});
+
+test('typing survives a reload before it is saved, and the tab asks only after a failure', async ({ page }) => {
+  await page.goto('/#assign');
+  await expect(titleOf(page)).toBeVisible();
+  await delaySaves(page);
   await titleOf(page).pressSequentially('Typed');
   expect(await asksBeforeClosing(page)).toBe(false);
   await page.reload();

@@ -20,13 +20,14 @@ export function readStored<Schema extends z.ZodType>(
   }
 }
 
-/** Undefined removes the entry. */
-export function writeStored(name: string, value: unknown, area: Area = 'localStorage'): void {
-  if (IS_EMBED) return;
+/** Undefined removes the entry. Returns false if nothing was stored, so that the value lasts only until the page closes. */
+export function writeStored(name: string, value: unknown, area: Area = 'localStorage'): boolean {
+  if (IS_EMBED) return false;
   try {
     if (value === undefined) globalThis[area].removeItem(name);
     else globalThis[area].setItem(name, JSON.stringify(value));
+    return true;
   } catch {
-    // Storage is blocked or full, so the value lasts only until the page closes.
+    return false; // storage is blocked or full
   }
 }
