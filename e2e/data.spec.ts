@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { dropFile } from './support/drop-file';
-import { client, inPage, openQuiet, showTab, toast } from './support/lab-page';
+import { client, inPage, middleOf, openQuiet, runCommand, showTab, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -69,6 +69,50 @@ test('after an import, the ring shows the key of the last caption, and the form 
   await expect(client(page).getByLabel('Key')).toHaveValue('p1');
   await expect(caption).toContainText('Ink');
   await expect(page.locator('[data-mechanism=ring]')).toContainText('i7 belongs');
+});
+
+const tableOf = (keys: number): string =>
+  ['id,price', ...Array.from({ length: keys }, (_, i) => `key${i},${i}`)].join('\n');
+
+test('a double click on Put writes all keys, and a cancelled import says so', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await openQuiet(page);
+  await dropFile(page, 'prices.csv', tableOf(600));
+
+  // Cancel takes the place of Put.
+  const { x, y } = await middleOf(dialog.getByRole('button', { name: 'Put 600 keys' }));
+  await page.mouse.click(x, y);
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(toast(page)).toHaveText('600 of 600 keys written.');
+  await expect(dialog).toBeHidden();
+
+  await dropFile(page, 'prices.csv', tableOf(5000));
+  await dialog.getByRole('button', { name: 'Put 5,000 keys' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(toast(page).filter({ hasText: /^The import was cancelled: .* of 5,000 keys written/ })).toBeVisible();
+});
+
+test('the reading of a file is shown, and can be ended without an error', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await openQuiet(page);
+  // This worker never responds, like one that reads a very large file.
+  await page.route('**/files.worker*', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+
+  await runCommand(page, 'Import data');
+  await dialog.getByLabel('Data file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('a') });
+  await expect(dialog.getByRole('progressbar', { name: 'Reading “a.csv”…' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+
+  // Another file takes the place of one that is being read.
+  await dropFile(page, 'b.csv', tableOf(1));
+  await expect(toast(page)).toHaveText(/^Reading “b.csv”…/);
+  await page.unroute('**/files.worker*');
+  await dropFile(page, 'c.csv', tableOf(2));
+  await expect(dialog.getByRole('button', { name: 'Put 2 keys' })).toBeEnabled();
+  expect(await page.getByText('cannot be opened').count()).toBe(0);
+  await expect(toast(page)).toBeHidden();
 });
 
 test('nested JSON opens as data, and a conflict file in the debugger', async ({ page }) => {

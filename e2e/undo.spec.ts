@@ -156,6 +156,21 @@ test('the cluster plays on after an Undo, unless the user waits between actions'
   await put(page, 'cart', 'pen');
 });
 
+test('Undo takes back an import that was just cancelled, and the speed is as before', async ({ page }) => {
+  await openPage(page);
+  await inPage(page, (lab) => lab.speed(2));
+  await dropFile(page, 'many.csv', ['id,n', ...Array.from({ length: 5000 }, (_, i) => `key${i},${i}`)].join('\n'));
+  await button(page, 'Put 5,000 keys').click();
+  await expect.poll(() => inPage(page, (lab) => lab.commandLog().length)).toBeGreaterThan(0);
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('u');
+  await expect(toast(page).filter({ hasText: 'Undone: the import of 5,000 keys' })).toBeVisible();
+  expect(await page.getByText('This lab is closed').count()).toBe(0);
+  expect(await commandsOf(page)).toEqual([]);
+  await expect.poll(() => inPage(page, (lab) => lab.status().speed)).toBe(2);
+});
+
 // The leak that node-worker.ts describes depends on timing, so this also checks that its cause is absent.
 test('Undo and a new cluster leave no worker of the old cluster behind', async ({ page }) => {
   const workersOf = (script: string) => page.workers().filter((worker) => worker.url().includes(script));

@@ -4,6 +4,7 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { showError } from '../browser/toast';
 import { actionText } from '../playback/queue';
 import { playbackOf } from '../playback/store';
+import { finishImports } from '../state/importing';
 import { labOf, useRuns } from '../state/runs';
 import { notify, redoLabel } from './undo-choice';
 
@@ -29,6 +30,7 @@ export function undoActions(mayAct: () => boolean) {
     const dropped = playbackOf(lab).dropLastQueued();
     if (dropped !== undefined) return notify(`Undone: ${actionText(dropped)}`, 'It had not been sent yet.');
 
+    await finishImports(lab);
     const confirm = () => void inTurn((current) => undo(current, true));
     await (await loadRewind()).undo(lab, isConfirmed ? undefined : confirm);
   };

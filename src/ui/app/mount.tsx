@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { mountAnnouncer } from '../announcer/announcer';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { surviveTranslation } from '../browser/page-translation';
+import { ignoreStrayClicks } from '../browser/single-click';
 import { ErrorBoundary } from '../components/error-boundary';
 import { ViewControlsContext } from '../context/view-controls';
 import { persistForms } from '../state/persist-forms';
@@ -20,6 +21,7 @@ export function mountApp(root: HTMLElement): void {
   });
   watchForBlockedForms();
   surviveTranslation();
+  ignoreStrayClicks();
   mountAnnouncer();
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">

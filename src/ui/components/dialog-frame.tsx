@@ -51,7 +51,7 @@ export function DialogFrame({
   return (
     <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
       <Dialog.Portal>
-        <Dialog.Overlay className="fixed inset-0 z-40 bg-black/40" />
+        <Dialog.Overlay data-dialog-backdrop="" className="fixed inset-0 z-40 bg-black/40" />
         <Dialog.Content
           ref={content}
           onOpenAutoFocus={focusInitialElement}

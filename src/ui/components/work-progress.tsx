@@ -1,6 +1,7 @@
 // The progress of long work with its Cancel, and the question that precedes very long work.
 import type { ReactNode } from 'react';
 import { useAnnouncement } from '../announcer/announcer';
+import { ignoreDoubleClick } from '../browser/single-click';
 import { Button } from './button';
 
 interface WorkProgressProps {
@@ -27,7 +28,7 @@ export function WorkProgress({ label, done, question, onCancel, children = label
       ) : (
         <progress aria-label={label} value={done || undefined} className="h-1.5 w-16 min-w-16 flex-1 accent-accent" />
       )}
-      {onCancel && <Button onClick={onCancel}>Cancel</Button>}
+      {onCancel && <Button onClick={ignoreDoubleClick(onCancel)}>Cancel</Button>}
     </div>
   );
 }

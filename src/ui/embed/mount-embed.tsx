@@ -6,6 +6,7 @@ import { FEATURE_CONTROLS } from '../app/feature-controls';
 import { currentHash, onHashChange, queryParameter, reloadPage } from '../browser/address';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { surviveTranslation } from '../browser/page-translation';
+import { ignoreStrayClicks } from '../browser/single-click';
 import { ErrorBoundary } from '../components/error-boundary';
 import { ViewControlsContext } from '../context/view-controls';
 import { useUiStore } from '../state/ui-store';
@@ -20,6 +21,7 @@ export function mountEmbed(root: HTMLElement): void {
   letHostPageScroll();
   watchForBlockedForms();
   surviveTranslation();
+  ignoreStrayClicks();
   mountAnnouncer();
   // The browser does not reload an iframe when only the fragment of its `src` changes.
   onHashChange(reloadPage);

@@ -10,6 +10,7 @@ import {
 import { summarise } from '../../../../analysis/comparison/report';
 import { countOf } from '../../../../base/text/count-of';
 import type { Run } from '../../../../lab/runs/run-file';
+import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';
 import { SegmentedControl } from '../../../components/segmented-control';
@@ -146,7 +147,7 @@ function RunControl({ comparison, results, onChange }: Omit<ComparisonViewProps,
 
   return (
     <>
-      <Button onClick={action.run}>{action.label}</Button>
+      <Button onClick={ignoreDoubleClick(action.run)}>{action.label}</Button>
       {status === 'running' && (
         <progress
           aria-label="Running the designs"

@@ -12,7 +12,7 @@ import {
   type ParsedData,
   type SkippedEntry,
 } from '../../../../interop/data/data-file';
-import { putEntries } from '../../../../interop/data/put-entries';
+import { type PutReport, putEntries } from '../../../../interop/data/put-entries';
 import { readDataInWorker } from '../../../../interop/files/files-client';
 import type { PlainValue } from '../../../../lab/api/lab-api';
 import { Announced } from '../../../announcer/announced';
@@ -26,7 +26,7 @@ import { useCanAct, usePage } from '../../../context/page-context';
 import { toValueInput } from '../../../format/values';
 import { asOneAction } from '../../../state/action-history';
 import { selectKeyAndFillForm } from '../../../state/clients';
-import { useIsImporting } from '../../../state/importing';
+import { runImport, useIsImporting } from '../../../state/importing';
 import { useUiStore } from '../../../state/ui-store';
 import { FormatField } from './format-field';
 
@@ -45,7 +45,7 @@ interface DataPreviewProps {
 
 export function DataPreview({ name, format, onClose }: DataPreviewProps) {
   const [options, setOptions] = useState<ImportOptions>({});
-  const parsed = useParsedFile(options);
+  const { parsed, isReading } = useParsedFile(options);
   const client = useUiStore((ui) => ui.client);
   const canAct = useCanAct();
   const { watching } = usePage();
@@ -62,14 +62,19 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
       footer={
         done === undefined ? (
           <>
-            {!canAct && (
+            {isReading && <WorkProgress label="Reading…" done={0} />}
+            {!isReading && !canAct && (
               <p className="mr-auto text-ink-2">
                 {watching ? 'This tab is read-only.' : 'Go back to now to write these keys.'}
               </p>
             )}
             <Button onClick={onClose}>Close</Button>
-            <Button look="primary" disabled={count === 0 || !canAct} onClick={() => isRead && void put(parsed.entries)}>
-              Put {countOf(count, 'key')}
+            <Button
+              look="primary"
+              disabled={isReading || count === 0 || !canAct}
+              onClick={() => isRead && void put(parsed.entries)}
+            >
+              Put {isRead ? countOf(count, 'key') : 'keys'}
             </Button>
           </>
         ) : (
@@ -89,7 +94,7 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
         <FormatField />
         {isRead && <TableOptions parsed={parsed} onChange={(change) => setOptions({ ...options, ...change })} />}
       </fieldset>
-      {isRead ? (
+      {isRead && (
         <div className="space-y-4">
           {count === 0 && (
             <p role="alert" className="text-bad">
@@ -106,9 +111,8 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
           />
           <EntryTable entries={parsed.entries} />
         </div>
-      ) : parsed === undefined ? (
-        <p className="text-ink-2">Reading…</p>
-      ) : (
+      )}
+      {typeof parsed === 'string' && (
         <p>
           <span role="alert">This file cannot be read: {parsed}.</span>{' '}
           {Object.keys(options).length > 0 && (
@@ -122,19 +126,25 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
   );
 }
 
-/** Returns the parsed file, an error message, or undefined until the first parse finishes. */
-function useParsedFile(options: ImportOptions): ParsedData | string | undefined {
-  const [parsed, setParsed] = useState<ParsedData | string>();
+interface ParseResult {
+  readonly options: ImportOptions;
+  /** The file's content, or an error message. */
+  readonly parsed: ParsedData | string;
+}
+
+/** While `isReading`, `parsed` is the result for the earlier options, if there is one. */
+function useParsedFile(options: ImportOptions) {
+  const [result, setResult] = useState<ParseResult>();
   useEffect(() => {
     let isCurrent = true;
     void readDataInWorker(options)
       .catch(thrownMessage)
-      .then((read) => isCurrent && setParsed(read));
+      .then((parsed) => isCurrent && setResult({ options, parsed }));
     return () => {
       isCurrent = false;
     };
   }, [options]);
-  return parsed;
+  return { parsed: result?.parsed, isReading: result?.options !== options };
 }
 
 const MAX_ROWS = 8;
@@ -239,6 +249,11 @@ function TableOptions({ parsed: { columns, key, header, numbers }, onChange }: T
 const headerRowOptions = (lastRow: number) =>
   Array.from({ length: lastRow + 1 }, (_, row) => [row, row === 0 ? 'none' : `in row ${row}`] as const);
 
+function summaryOf({ stored, rejected }: PutReport, total: number): string {
+  const written = `${stored.toLocaleString('en')} of ${countOf(total, 'key')} written.`;
+  return stored + rejected.length < total ? `The import was cancelled: ${written}` : written;
+}
+
 /** Each step of the progress bar costs a layout and a frame. */
 const PROGRESS_STEPS = 50;
 
@@ -275,19 +290,18 @@ function useBulkPut(client: string, onStored: () => void) {
     useIsImporting.setState(true);
     try {
       const name = `the import of ${countOf(entries.length, 'key')}`;
-      const report = await asOneAction(lab, name, () => putEntries(lab, client, entries, { signal, onProgress }));
-      const summary = `${report.stored.toLocaleString('en')} of ${countOf(entries.length, 'key')} written.`;
-      if (report.rejected.length > 0)
-        setRejected({
-          title: `${summary} Rejected:`,
-          all: report.rejected.map(({ key, reason }) => ({ location: key, reason })),
-        });
-      else {
-        toast(summary);
-        if (!signal.aborted) onStored();
-      }
+      const write = () => putEntries(lab, client, entries, { signal, onProgress });
+      const report = await runImport(lab, () => asOneAction(lab, name, write));
+      const summary = summaryOf(report, entries.length);
+      const all = report.rejected.map(({ key, reason }) => ({ location: key, reason }));
+      if (all.length > 0) setRejected({ title: `${summary} Rejected:`, all });
+
+      // After a cancellation, the dialog that lists the rejected keys may have been closed.
+      if (all.length === 0) toast(summary);
+      else if (signal.aborted) toast.error(`${summary} ${countOf(all.length, 'key')} rejected.`);
+      if (all.length === 0 && !signal.aborted) onStored();
     } catch (thrown) {
-      showError(thrown);
+      if (lab.status().phase !== 'closed') showError(thrown); // otherwise its cluster has been replaced
     }
     resumeViews();
     setDone(undefined);

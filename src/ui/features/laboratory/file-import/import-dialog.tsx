@@ -2,27 +2,35 @@
 
 import { useEffect, useState } from 'react';
 import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../../interop/data/data-file';
-import { terminateFileWorker } from '../../../../interop/files/files-client';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { EncodingField } from '../../../components/encoding-field';
 import { FileButton } from '../../../components/fields';
+import { WorkProgress } from '../../../components/work-progress';
 import { DataPreview } from './data-preview';
 import { FormatField } from './format-field';
 import { HistoryDialog } from './history-dialog';
 import { openDropped } from './open-dropped';
-import { reopenFile } from './open-files';
+import { reopenFile, stopReading } from './open-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
 
 export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
-  const { file, count } = useSelectedFile();
+  const { file, count, reading } = useSelectedFile();
   useEffect(
     () => () => {
       useSelectedFile.setState({ file: undefined });
-      terminateFileWorker();
+      stopReading();
     },
     [],
   );
+
+  if (reading !== undefined) {
+    return (
+      <DialogFrame title="Import data" onClose={onClose}>
+        <WorkProgress label={`Reading “${reading}”…`} done={0} onCancel={onClose} />
+      </DialogFrame>
+    );
+  }
   return file === undefined ? (
     <ChooseFileDialog onClose={onClose} />
   ) : (

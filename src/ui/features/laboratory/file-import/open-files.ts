@@ -26,12 +26,12 @@ type UnopenedFile = Omit<SelectedFile, 'opened'>;
 
 export async function openFiles(dropped: DroppedItems): Promise<void> {
   const [{ name } = { name: '' }] = dropped;
-  await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped)));
+  await withErrorToast(name, () => openContent(name, () => readDroppedContent(dropped)));
 }
 
 /** Opens a file again with the encoding or format that the user selected. */
 export async function reopenFile({ name, content, options }: UnopenedFile, change: OpenOptions): Promise<void> {
-  await withErrorToast(name, () => openContent(name, content, { ...options, ...change }));
+  await withErrorToast(name, () => openContent(name, async () => content, { ...options, ...change }));
 }
 
 async function withErrorToast(name: string, work: () => Promise<void>): Promise<void> {
@@ -85,12 +85,69 @@ async function openConflict(file: UnopenedFile, text: string): Promise<void> {
   toast(`“${file.name}” was opened as a conflict.`, { action: { label: 'Import as data', onClick: importAsData } });
 }
 
+/** Most files are read sooner, and their progress would only flash. */
+const PROGRESS_DELAY_MS = 200;
+
+/** Belongs to the file that is being read. */
+let reading: AbortController | undefined;
+
+/** Ends the reading of a file without an error, and frees the file that the worker holds. */
+export function stopReading(): void {
+  reading?.abort();
+  terminateFileWorker();
+}
+
+/** Shows the progress in the import dialog, or else as a toast. Returns a function that removes it. */
+function showReading(name: string): () => void {
+  const id = `reading ${name}`;
+  const timer = setTimeout(() => {
+    const action = { label: 'Cancel', onClick: stopReading };
+    if (useUiStore.getState().dialog === 'data') useSelectedFile.setState({ reading: name });
+    else toast(`Reading “${name}”…`, { id, action, duration: Number.POSITIVE_INFINITY });
+  }, PROGRESS_DELAY_MS);
+
+  return () => {
+    clearTimeout(timer);
+    toast.dismiss(id);
+    useSelectedFile.setState({ reading: undefined });
+  };
+}
+
+/** Resolves to undefined if the user has stopped the reading, or has opened another file meanwhile. */
+async function readFile(name: string, load: () => Promise<FileContent>, options: OpenOptions) {
+  reading?.abort();
+  const controller = new AbortController();
+  const { signal } = controller;
+  reading = controller;
+  signal.addEventListener('abort', showReading(name));
+
+  try {
+    const content = await load();
+    const opened = await withChunkRetry(async () => {
+      signal.throwIfAborted();
+      return openFileInWorker(name, content, options);
+    }).catch(problemOf);
+    return signal.aborted ? undefined : { content, opened };
+  } catch (thrown) {
+    if (signal.aborted) return undefined;
+    throw thrown;
+  } finally {
+    controller.abort(); // removes the progress
+  }
+}
+
+/** Rethrows an error that another encoding or format would not fix. */
+function problemOf(thrown: unknown) {
+  if (!(thrown instanceof LabError) || !['bad-encoding', 'bad-data'].includes(thrown.code)) throw thrown;
+  return { problem: thrown.message.replace(/\.$/, ''), asksEncoding: thrown.code === 'bad-encoding' };
+}
+
 /** `options` is undefined the first time a file is opened. */
-async function openContent(name: string, content: FileContent, options?: OpenOptions): Promise<void> {
-  const opened = await withChunkRetry(() => openFileInWorker(name, content, options ?? {})).catch((thrown: unknown) => {
-    if (!(thrown instanceof LabError) || !['bad-encoding', 'bad-data'].includes(thrown.code)) throw thrown;
-    return { problem: thrown.message.replace(/\.$/, ''), asksEncoding: thrown.code === 'bad-encoding' };
-  });
+async function openContent(name: string, load: () => Promise<FileContent>, options?: OpenOptions): Promise<void> {
+  const read = await readFile(name, load, options ?? {});
+  if (read === undefined) return;
+
+  const { content, opened } = read;
   if ('problem' in opened || opened.is === 'data' || opened.is === 'history') {
     const showFile = (): void => showInDialog({ name, content, options: options ?? {}, opened });
     if ('problem' in opened && !opened.asksEncoding && options === undefined)

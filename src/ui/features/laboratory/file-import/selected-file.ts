@@ -18,6 +18,8 @@ interface SelectedFileState {
   readonly file: SelectedFile | undefined;
   /** Increments with each selection, because two files may share a name. */
   readonly count: number;
+  /** The name of a file that is taking a while to read. */
+  readonly reading: string | undefined;
 }
 
-export const useSelectedFile = create<SelectedFileState>()(() => ({ file: undefined, count: 0 }));
+export const useSelectedFile = create<SelectedFileState>()(() => ({ file: undefined, count: 0, reading: undefined }));
