@@ -23,7 +23,7 @@ export function getOrCreateClassSecret(): string {
   return saved.secret;
 }
 
-export const forgetClass = (): void => writeStored(STORAGE_KEY, null);
+export const forgetClass = (): void => void writeStored(STORAGE_KEY, null);
 
 /** Calls `empty` to empty the shared cart, unless that has already been done for this room. */
 export async function emptyCartOncePerRoom(code: string, empty: () => Promise<void>): Promise<void> {
