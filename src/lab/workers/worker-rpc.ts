@@ -1,6 +1,6 @@
 // Typed calls to a Web Worker, built on Comlink. Errors keep their codes, and every call settles even if the worker
 // fails to load, crashes or is terminated.
-import { expose, proxy, wrap } from 'comlink';
+import { expose, proxy, releaseProxy, wrap } from 'comlink';
 import type { ErrorCode } from '../../base/error-code';
 import { LabError, thrownMessage } from '../../base/lab-error';
 
@@ -48,9 +48,12 @@ export function connectWorker<Api extends Methods>(
   const pending = new Set<(reason: LabError) => void>();
   let stopped: LabError | undefined;
   const stop = (reason: LabError): void => {
-    stopped ??= reason;
+    if (stopped !== undefined) return;
+
+    stopped = reason;
     worker.terminate();
-    for (const reject of pending) reject(stopped);
+    dispatch[releaseProxy](); // otherwise Comlink keeps the worker for ever, and through `reason`'s stack its owner
+    for (const reject of pending) reject(reason);
     pending.clear();
   };
   const fail = (why: string): void => stop(new LabError(code, `The ${label} worker failed: ${why}. Reload the page.`));

@@ -13,12 +13,19 @@ const CONTROLS = 'button, a, label, summary';
 /** A click in these, or one that opens or closes them, can put something else under the pointer. */
 const OVERLAYS = '[role=dialog], [data-dialog-backdrop], [data-sonner-toast]';
 
+interface FirstClick {
+  /** A removed element would keep its component's lab in memory. */
+  readonly control: WeakRef<Element>;
+  readonly text: string;
+  readonly isInOverlay: boolean;
+}
+
 /**
  * From now on, ignores the second click of a double click in or around a dialog or a notification, unless it lands on
  * the control that got the first. Otherwise it would press whatever has taken that place, such as Cancel.
  */
 export function ignoreStrayClicks(): void {
-  let first: { readonly control: Element; readonly text: string; readonly isInOverlay: boolean } | undefined;
+  let first: FirstClick | undefined;
 
   const onClick = (event: globalThis.MouseEvent): void => {
     if (!(event.target instanceof Element) || event.detail === 0) return; // a key or a program has clicked
@@ -28,11 +35,11 @@ export function ignoreStrayClicks(): void {
     // React can keep a button and give it another purpose.
     const text = control.matches('button') ? control.textContent : '';
     if (event.detail === 1 || first === undefined) {
-      first = { control, text, isInOverlay };
+      first = { control: new WeakRef(control), text, isInOverlay };
       return;
     }
 
-    const isSame = control === first.control && text === first.text;
+    const isSame = control === first.control.deref() && text === first.text;
     if (isSame || !(isInOverlay || first.isInOverlay)) return;
     event.preventDefault();
     event.stopPropagation();
