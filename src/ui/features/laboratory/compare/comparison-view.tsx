@@ -7,10 +7,10 @@ import {
   MAX_DESIGNS,
   seedsOf,
 } from '../../../../analysis/comparison/comparison';
-import { contrastingDesign } from '../../../../analysis/comparison/designs';
 import { summarise } from '../../../../analysis/comparison/report';
 import { countOf } from '../../../../base/text/count-of';
 import type { Run } from '../../../../lab/runs/run-file';
+import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';
 import { SegmentedControl } from '../../../components/segmented-control';
@@ -114,7 +114,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
       {edited !== undefined && (
         <DesignDialog
           scenario={scenario}
-          design={designs[edited] ?? contrastingDesign(comparison)}
+          design={designs[edited] ?? {}}
           isNew={edited === designs.length}
           onApply={(design) => replaceDesign(edited, design)}
           onRemove={designs.length > 1 && edited < designs.length ? () => replaceDesign(edited) : undefined}
@@ -147,7 +147,7 @@ function RunControl({ comparison, results, onChange }: Omit<ComparisonViewProps,
 
   return (
     <>
-      <Button onClick={action.run}>{action.label}</Button>
+      <Button onClick={ignoreDoubleClick(action.run)}>{action.label}</Button>
       {status === 'running' && (
         <progress
           aria-label="Running the designs"
