@@ -3,6 +3,7 @@
 import type { NodeId } from '../src/base/ids';
 import type { Lab } from '../src/lab/api/lab-api';
 import { inPage, nodeRow, openPage, ringNode } from './support/lab-page';
+import { quotaControl } from './support/quota';
 import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -40,9 +41,7 @@ test('nodes with full storage serve reads, reject writes until space is availabl
   page,
   baseURL,
 }) => {
-  const session = await page.context().newCDPSession(page);
-  const { origin } = new URL(baseURL ?? '');
-  const setQuota = (quotaSize: number) => session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize });
+  const { setQuota } = await quotaControl(page, baseURL);
   await setQuota(TIGHT_BYTES);
   await openPage(page);
   await inPage(page, (lab) => lab.speed('max'));

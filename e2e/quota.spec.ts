@@ -1,8 +1,9 @@
 // When the storage quota is exhausted, Chromium rejects transactions and the engine is read-only until space is
-// available. Chromium honours a quota override only if it is set before storage is first used.
+// available.
 import type { Page } from '@playwright/test';
 import { Harness } from '../scripts/suites/torture/harness';
 import type { FillSpec, RemoteEngine } from '../scripts/suites/torture/page/remote-engine';
+import { quotaControl } from './support/quota';
 import { expect, ownOrigins, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -32,10 +33,8 @@ test.afterAll(() => harness.close());
 /** Opens a storage engine on a test page whose origin is limited to `quotaSize` bytes. */
 async function openEnginePage(page: Page, quotaSize: number, memtableBytes = 400_000) {
   const address = harness.taskUrl({ kind: 'OfferEngine', database: 'quota', memtableBytes });
-  const { origin } = new URL(address);
-  ownOrigins.add(origin);
-  const session = await page.context().newCDPSession(page);
-  const setQuota = (size: number) => session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: size });
+  ownOrigins.add(new URL(address).origin);
+  const { setQuota } = await quotaControl(page, address);
   await setQuota(quotaSize);
   await page.goto(address);
   await page.waitForFunction(() => window.engine !== undefined);

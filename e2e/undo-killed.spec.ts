@@ -6,6 +6,7 @@ import { randomStream } from '../src/base/random';
 import type { ObservableLab } from '../src/lab/api/lab-api';
 import { prepareKill } from './support/killed-browser';
 import { createLab, inPage, liveNodes, openQuiet } from './support/lab-page';
+import { quotaControl } from './support/quota';
 import { seeds } from './support/samples';
 import { expect, test } from './support/test';
 
@@ -75,8 +76,7 @@ class KilledLectures {
   /** Reopens with a quota that leaves no room for any disk. Returns the page, unchecked. */
   async openWithFullDisk(): Promise<Page> {
     const page = await this.launch(0);
-    const session = await page.context().newCDPSession(page);
-    await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(this.baseURL).origin, quotaSize: 1 });
+    await (await quotaControl(page, this.baseURL)).setQuota(1);
     await page.goto('/');
     return page;
   }

@@ -1,8 +1,8 @@
 // An Undo on a nearly full disk either succeeds or leaves the cluster open as it was, and its message says which.
-// Chromium honours a quota override only if it is set before storage is first used.
 import type { Page } from '@playwright/test';
 import type { Lab } from '../src/lab/api/lab-api';
 import { createLab, inPage, liveNodes, openQuiet, toast, waitForWorkspace } from './support/lab-page';
+import { quotaControl } from './support/quota';
 import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -47,15 +47,13 @@ for (const [freeBytes, message, tag] of [
     page,
     baseURL,
   }) => {
-    const session = await page.context().newCDPSession(page);
-    const { origin } = new URL(baseURL ?? '');
-    const setQuota = (quotaSize: number) => session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize });
+    const { setQuota, usedBytes } = await quotaControl(page, baseURL);
     await setQuota(FIRST_QUOTA_BYTES);
     await openQuiet(page);
     await createLab(page, { nodes: 3 }, { executor: 'workers', seed: 9 });
     await waitForWorkspace(page);
     await inPage(page, fill, KEYS);
-    await setQuota((await session.send('Storage.getUsageAndQuota', { origin })).usage + freeBytes);
+    await setQuota((await usedBytes()) + freeBytes);
 
     await page.keyboard.press('u');
     const result = toast(page).filter({ hasText: /Undone|changed nothing|failed|interrupted/ });
