@@ -28,7 +28,7 @@ const MAY_IMPORT = {
 };
 
 /**
- * Allowed imports within src/cluster. Code that runs a node must not depend on the conductor, or the reverse.
+ * Allowed imports within src/simulator/cluster. Code that runs a node must not depend on the conductor, or the reverse.
  * @type {Record<string, string[]>}
  */
 const CLUSTER_IMPORTS = {
@@ -123,7 +123,7 @@ const layerRules = Object.entries(MAY_IMPORT).flatMap(([folder, allowed]) => {
 
 const clusterRules = Object.entries(CLUSTER_IMPORTS).map(([part, allowed]) => ({
   name: `cluster-${part}-imports`,
-  comment: `src/cluster/${part} may import ${allowed.join(', ') || 'no other part'} of src/cluster.`,
+  comment: `src/simulator/cluster/${part} may import ${allowed.join(', ') || 'no other part'} of src/simulator/cluster.`,
   severity: 'error',
   from: { path: inside(`cluster/${part}`), pathNot: TESTS },
   to: {
@@ -168,14 +168,14 @@ const generalRules = [
     name: 'no-tests-in-the-product',
     comment: 'Product code must not import tests or contract suites.',
     severity: 'error',
-    from: { path: '^src/', pathNot: [TESTS, '^src/swarm/run-seed'] }, // the swarm runs the referee
+    from: { path: '^src/', pathNot: [TESTS, '^src/simulator/swarm/run-seed'] }, // the swarm runs the referee
     to: { path: TESTS },
   },
   {
     name: 'independent-referee',
     comment: 'Only referee.ts may run code that computes statements. The checks must not share its mistakes.',
     severity: 'error',
-    from: { path: '^src/swarm/testing/referee/', pathNot: 'referee(\\.sweep\\.test)?\\.ts$' },
+    from: { path: '^src/simulator/swarm/testing/referee/', pathNot: 'referee(\\.sweep\\.test)?\\.ts$' },
     to: { path: '^src/(trace|checks|lab)/', dependencyTypesNot: ['type-only'] },
   },
   {

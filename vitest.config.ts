@@ -25,14 +25,14 @@ const firstSeed = Number(process.env.NIGHTLY_SEED ?? 1);
 
 /** Disk tests that can run in a browser without an automation driver. */
 const DISK_TESTS = ['abstract-level', 'backend', 'indexeddb-disk', 'fencing', 'terminate'].map(
-  (name) => `src/storage/indexeddb/${name}.browser.test.ts`,
+  (name) => `src/store/storage/indexeddb/${name}.browser.test.ts`,
 );
 
 /** These tests depend on the browser but not on its IndexedDB backend. */
-const CLUSTER_TESTS = ['src/cluster/**/*.browser.test.ts', 'src/{lab,integration}/**/*.browser.test.ts'];
+const CLUSTER_TESTS = ['src/simulator/cluster/**/*.browser.test.ts', 'src/{lab,integration}/**/*.browser.test.ts'];
 
 /** Of the driverless browsers, only Firefox lets a test set the storage quota. */
-const QUOTA_TEST = 'src/storage/indexeddb/quota.browser.test.ts';
+const QUOTA_TEST = 'src/store/storage/indexeddb/quota.browser.test.ts';
 
 /** Resolved once, because the lookup launches the browser. */
 const PAGE_BROWSER = pageLaunchOptions();
@@ -174,7 +174,7 @@ export default defineConfig({
       { test: { name: 'wine', environment: 'node', include: ['scripts/suites/wine/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
         include: ['src/**/*.browser.test.ts'],
-        exclude: ['src/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile
+        exclude: ['src/store/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile
       }),
       componentProject,
       browserProject('twins', 'whole', { include: ['src/**/twins.browser.test.ts'] }),

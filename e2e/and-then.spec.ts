@@ -1,6 +1,6 @@
 // On the page, a click means "and then": requests and faults take effect in the order of the presses.
 import type { Locator, Page } from '@playwright/test';
-import { logUniform, pick, randomStream } from '../src/base/random';
+import { logUniform, pick, randomStream } from '#base/random.ts';
 import {
   chooseVia,
   client,

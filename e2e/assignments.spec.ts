@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { zipSync } from 'fflate';
-import { fixturePath } from '../src/base/testing/fixtures';
-import { CODING_EXERCISES } from '../src/course/content/coding/index';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { CODING_EXERCISES } from '#course/content/coding/index.ts';
 import { startHostSite } from './support/host-site';
 import { client, clientTab, inPage, openQuiet, operations, viewTab } from './support/lab-page';
 import { expect, startAsSimulation, test } from './support/test';

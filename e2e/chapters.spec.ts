@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
-import { lessonProblem } from '../src/course/lessons/lesson-problem';
-import { answerKey } from '../src/course/problems/marking';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { lessonProblem } from '#course/lessons/lesson-problem.ts';
+import { answerKey } from '#course/problems/marking.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { controlsInLiveRegions } from './support/announcements';
 import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './support/chapter-steps';
 import { expectVisibleFocus, keyboard, pointer } from './support/input-devices';

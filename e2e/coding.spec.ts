@@ -1,7 +1,7 @@
 // A coding exercise from the course list to the result file.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { COMPARE_CLOCKS } from '../src/course/content/coding/versions';
+import { COMPARE_CLOCKS } from '#course/content/coding/versions.ts';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });

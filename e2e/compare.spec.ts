@@ -1,7 +1,7 @@
 // Compare designs: the same run under other settings.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { compare } from '../src/analysis/comparison/compare';
+import { compare } from '#simulator/analysis/comparison/compare.ts';
 import { seriousViolations } from './support/accessibility';
 import { inPage, openPage, openQuiet, toast, waitForWorkspace } from './support/lab-page';
 import { expect, test } from './support/test';

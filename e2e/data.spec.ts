@@ -1,6 +1,6 @@
 // File handling in the UI: data import, export and history checking. File contents are always treated as text.
 import { readFile } from 'node:fs/promises';
-import { fixturePath } from '../src/base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { dropFile } from './support/drop-file';
 import { client, inPage, middleOf, openQuiet, runCommand, showTab, toast } from './support/lab-page';
 import { expect, test } from './support/test';

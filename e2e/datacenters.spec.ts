@@ -1,6 +1,6 @@
 // Per-request quorums and datacenters, driven through the page's forms.
 import type { Page } from '@playwright/test';
-import { TWO_REGIONS } from '../src/lab/settings/region-presets';
+import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
 import { client, inPage, liveNodes, openQuiet, operations, showTab, toggleLine } from './support/lab-page';
 import { expect, test } from './support/test';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
-import { fixturePath } from '../src/base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { execa } from 'execa';
-import { fixturePath } from '../src/base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { seriousViolations } from './support/accessibility';
 import { expect, test } from './support/test';
 

@@ -2,7 +2,7 @@
 // `test` fixture fails on any exception.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import type { Dialog } from '../src/ui/state/ui-store';
 import { seriousViolations } from './support/accessibility';
 import { inPage, openQuiet, operations, ringNode, runCommand, showTab, toggleLine } from './support/lab-page';

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { OBSERVED_LAB } from '../scripts/browsers/observed-lab';
-import type { Lab } from '../src/lab/api/lab-api';
 import { recordAnnouncements } from './support/announcements';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type HostSite, startHostSite } from './support/host-site';

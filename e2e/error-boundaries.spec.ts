@@ -1,7 +1,7 @@
 // An exception in one part of the page is reported in that part. The rest of the page works, and no data is lost.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import { STAGE_NAMES, STAGES } from '../src/base/view-names';
+import { STAGE_NAMES, STAGES } from '#base/view-names.ts';
 import { dropFile } from './support/drop-file';
 import { client, inPage, liveNodes, openQuiet, putByHand, runCommand, viewTab } from './support/lab-page';
 import { PLANTED, plantException } from './support/planted-exception';

@@ -1,7 +1,7 @@
 // Error reporting and recovery: unavailable storage, stray channel messages, invalid API arguments and crashed workers.
 import type { Page, Worker } from '@playwright/test';
-import type { Lab } from '../src/lab/api/lab-api';
-import { create } from '../src/lab/node-lab';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { serveWithWorkerPrelude } from './support/broken-browser';
 import {
   client,

@@ -2,7 +2,7 @@
 // small windows.
 
 import type { Page } from '@playwright/test';
-import { EXERCISES } from '../src/course/content/exercises';
+import { EXERCISES } from '#course/content/exercises/index.ts';
 import { chooseVia, client, clientTab, inPage, nodeRow, ringNode, stageView } from './support/lab-page';
 import { smallTexts } from './support/readable';
 import { expect, test } from './support/test';

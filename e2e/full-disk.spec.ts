@@ -1,7 +1,7 @@
 // The storage quota runs out while a cluster is running. Nodes crash on the failed write, restart read-only, and accept
 // writes again once space is available.
-import type { NodeId } from '../src/base/ids';
-import type { Lab } from '../src/lab/api/lab-api';
+import type { NodeId } from '#base/ids.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { inPage, nodeRow, openPage, ringNode } from './support/lab-page';
 import { quotaControl } from './support/quota';
 import { expect, test } from './support/test';

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
-import type { ExecutorName, Lab } from '../src/lab/api/lab-api';
-import { create } from '../src/lab/node-lab';
+import type { ExecutorName, Lab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { runAllFaultsScenario } from './scenarios';
 
 /** Replaces the page's initial lab with a new one whose clock advances on demand. */

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { fixturePath } from '../src/base/testing/fixtures';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { button, solveStep } from './support/chapter-steps';
 import { pointer } from './support/input-devices';
 import {

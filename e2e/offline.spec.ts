@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { COMPARE_CLOCKS } from '../src/course/content/coding/versions';
-import { CHAPTERS } from '../src/course/content/lessons/chapters';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { COMPARE_CLOCKS } from '#course/content/coding/versions.ts';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type DeployedSite, deploySite } from './support/deployed-site';
 import { inPage, liveNodes, slowDown, toast } from './support/lab-page';

@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { labTime } from '#base/ids.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { MAX_EVENTS } from '#simulator/trace/log/trace-log.ts';
 import { ageClusterOnReload } from '../scripts/browsers/age-cluster';
-import { labTime } from '../src/base/ids';
-import { fixturePath } from '../src/base/testing/fixtures';
-import type { ObservableLab } from '../src/lab/api/lab-api';
-import { create } from '../src/lab/node-lab';
-import { captureRun, parseRun } from '../src/lab/runs/run-file';
-import { encodeRunLink } from '../src/lab/runs/run-link';
-import { MAX_EVENTS } from '../src/trace/log/trace-log';
 import { inPage, operations, putByHand, ringNode, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 

@@ -1,6 +1,6 @@
 // Links that are damaged, or that ask for very much work.
-import { parseRun } from '../src/lab/runs/run-file';
-import { encodeLessonLink, encodeLinkParameter, encodeRunLink } from '../src/lab/runs/run-link';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeLessonLink, encodeLinkParameter, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { button, card } from './support/chapter-steps';
 import { expect, test } from './support/test';
 

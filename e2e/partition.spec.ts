@@ -1,7 +1,7 @@
 // The ring during a partition: sides, clients and hints, on screen and in a saved diagram.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { inPage, nodeRow, openQuiet } from './support/lab-page';
 import { clippedTexts, drawnTexts, smallTexts, watchCanvases } from './support/readable';
 import { expect, test } from './support/test';

@@ -1,10 +1,10 @@
 // Reads the answer to each kind of problem off the diagrams of its playback, and compares it with the answer key.
 import type { Locator, Page } from '@playwright/test';
-import { demonstrationOf } from '../src/course/lessons/problem-demonstration';
-import { sorted, type Values } from '../src/course/problems/answers';
-import { getProblemVersion, PROBLEM_KINDS } from '../src/course/problems/kinds/index';
-import type { Problem } from '../src/course/problems/problem';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { demonstrationOf } from '#course/lessons/problem-demonstration.ts';
+import { sorted, type Values } from '#course/problems/answers.ts';
+import { getProblemVersion, PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
+import type { Problem } from '#course/problems/problem.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });

@@ -1,6 +1,6 @@
 // The demonstrations of the manual end the same, however quickly or slowly the lecturer clicks.
 import type { Page } from '@playwright/test';
-import { logUniform, randomStream } from '../src/base/random';
+import { logUniform, randomStream } from '#base/random.ts';
 import {
   chooseVia,
   client,

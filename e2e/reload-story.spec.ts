@@ -1,7 +1,7 @@
 // A reload does not change what the page says. Seeded random user actions are followed by a pause and a reload.
 import type { Page } from '@playwright/test';
-import { randomStream } from '../src/base/random';
-import type { Lab } from '../src/lab/api/lab-api';
+import { randomStream } from '#base/random.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { clockText } from '../src/ui/format/numbers';
 import {
   chooseVia,

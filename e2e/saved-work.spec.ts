@@ -1,9 +1,9 @@
 // Exercise attempts and solutions survive navigation, a reload and a killed browser.
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
+import { checkGoalWithSeed } from '#course/grading/attempt.ts';
+import { parseResultFile } from '#course/grading/result-file.ts';
 import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
-import { checkGoalWithSeed } from '../src/course/grading/attempt';
-import { parseResultFile } from '../src/course/grading/result-file';
 import { prepareKill } from './support/killed-browser';
 import { inPage } from './support/lab-page';
 import { expect, test } from './support/test';

@@ -1,5 +1,5 @@
 // Scripts that run unchanged in Node and in the page: each takes a lab and captures no outer variables.
-import type { Lab } from '../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 /** Exercises message loss and duplication, a partition, a kill, a wipe, hints and siblings. Returns the trace hash. */
 export async function runAllFaultsScenario(lab: Lab): Promise<string> {

@@ -2,8 +2,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { execa } from 'execa';
-import { lecture } from '../src/integration/testing/lecture';
-import { decodeRunLink, encodeRunLink } from '../src/lab/runs/run-link';
+import { lecture } from '#integration/testing/lecture.ts';
+import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { clockText } from '../src/ui/format/numbers';
 import { dropFile } from './support/drop-file';
 import { inPage, liveNodes, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';

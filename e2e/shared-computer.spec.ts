@@ -1,6 +1,6 @@
 // Two students use one browser and its tabs, in a seeded order. What each sees and hands in must agree with a model:
 // no typed text is lost silently, and no points pass to another person unflagged. `STUDENT_SEEDS=20` runs more orders.
-import { randomStream } from '../src/base/random';
+import { randomStream } from '#base/random.ts';
 import { consecutiveSeeds } from './support/samples';
 import {
   button,

@@ -1,7 +1,7 @@
 // Plays seeded random actions, and checks at every beat that all text on the stage can be read.
 import type { Page } from '@playwright/test';
-import type { Lab } from '../src/lab/api/lab-api';
-import { TWO_REGIONS } from '../src/lab/settings/region-presets';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
 import { inPage, openQuiet, withPlayerOptions } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { clippedTexts, smallTexts, watchCanvases } from './support/readable';

@@ -1,7 +1,7 @@
 // Progress, enrolments and drafts survive an emptied localStorage, a second tab and failing storage.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
-import { fixturePath } from '../src/base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { serve } from '../src/cli/serve.mjs';
 import { startHostSite } from './support/host-site';
 import { inPage, toast } from './support/lab-page';

@@ -1,10 +1,10 @@
 // Seeded random sequences of student actions. After each one, the URL, the screen and the saved work must agree with a
 // model of what the student did. `STUDENT_SEEDS=20` runs more sequences.
 import type { Page } from '@playwright/test';
-import { type RandomStream, randomStream } from '../src/base/random';
-import { textDigest } from '../src/base/sha256';
-import { SUBMISSIONS } from '../src/course/content/coding/testing/submissions';
-import { COMPARE_CLOCKS, RECONCILE } from '../src/course/content/coding/versions';
+import { type RandomStream, randomStream } from '#base/random.ts';
+import { textDigest } from '#base/sha256.ts';
+import { SUBMISSIONS } from '#course/content/coding/testing/submissions.ts';
+import { COMPARE_CLOCKS, RECONCILE } from '#course/content/coding/versions.ts';
 import { client, openQuiet } from './support/lab-page';
 import { consecutiveSeeds, seeds } from './support/samples';
 import { storedWork } from './support/stored-work';

@@ -1,6 +1,6 @@
 // Time controls: pausing, stepping, viewing history, returning to the present, and no animation while idle.
 import type { Page } from '@playwright/test';
-import type { Lab } from '../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { clockText } from '../src/ui/format/numbers';
 import {
   client,

@@ -1,7 +1,7 @@
 // A page that the browser translates neither fails nor shows old text. An exception fails a test through the console.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
 import { button, card, solveStep, type WrittenStep } from './support/chapter-steps';
 import { pointer } from './support/input-devices';
 import {

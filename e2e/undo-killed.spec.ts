@@ -1,9 +1,9 @@
 // A browser that is killed during an Undo reopens as before it or as after it, and never mixed.
 import { type BrowserContext, chromium, type Page, type Route } from '@playwright/test';
+import { nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
-import { nodeId } from '../src/base/ids';
-import { randomStream } from '../src/base/random';
-import type { ObservableLab } from '../src/lab/api/lab-api';
 import { prepareKill } from './support/killed-browser';
 import { createLab, inPage, liveNodes, openQuiet } from './support/lab-page';
 import { quotaControl } from './support/quota';

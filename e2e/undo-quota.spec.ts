@@ -1,6 +1,6 @@
 // An Undo on a nearly full disk either succeeds or leaves the cluster open as it was, and its message says which.
 import type { Page } from '@playwright/test';
-import type { Lab } from '../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { createLab, inPage, liveNodes, openQuiet, toast, waitForWorkspace } from './support/lab-page';
 import { quotaControl } from './support/quota';
 import { expect, test } from './support/test';

@@ -1,6 +1,6 @@
 // Undo takes the user's own cluster back for good: on its workers, across reloads, in other tabs and in links.
 import type { Page } from '@playwright/test';
-import { decodeRunLink } from '../src/lab/runs/run-link';
+import { decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { dropFile } from './support/drop-file';
 import {
   client,

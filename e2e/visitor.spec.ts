@@ -1,10 +1,10 @@
 // Seeded random visits (support/visitor.ts). `VISITOR_SEEDS=FROM..TO` runs those seeds instead of the fixed ones.
-import { pick, randomStream } from '../src/base/random';
-import { STAGES } from '../src/base/view-names';
-import { CODING_EXERCISES } from '../src/course/content/coding/index';
-import { EXERCISES } from '../src/course/content/exercises/index';
-import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
-import { PROBLEM_KINDS } from '../src/course/problems/kinds/index';
+import { pick, randomStream } from '#base/random.ts';
+import { STAGES } from '#base/view-names.ts';
+import { CODING_EXERCISES } from '#course/content/coding/index.ts';
+import { EXERCISES } from '#course/content/exercises/index.ts';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
 import { PLANTED, plantException } from './support/planted-exception';
 import { consecutiveSeeds, seeds } from './support/samples';
 import { expect, test } from './support/test';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
 

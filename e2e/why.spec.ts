@@ -1,8 +1,8 @@
 // Why? on the page and in an embed.
 import type { FrameLocator, Page } from '@playwright/test';
-import { create } from '../src/lab/node-lab';
-import { captureRun } from '../src/lab/runs/run-file';
-import { encodeRunLink } from '../src/lab/runs/run-link';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { seriousViolations } from './support/accessibility';
 import { client, inPage, openQuiet, operations, showTab } from './support/lab-page';
 import { expect, test } from './support/test';

@@ -1,5 +1,5 @@
 // Measures how long a wiped node takes to recover its keys. Run with `npm run example -- examples/disk-loss.ts [keys]`.
-import { create } from '../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const KEYS = Number(process.argv[2] ?? 1000);
 const WIPED = 'n2';

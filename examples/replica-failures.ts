@@ -1,5 +1,5 @@
 // Shows which requests succeed as replicas fail, in each consistency mode. Run with `npm run example -- examples/replica-failures.ts`.
-import { create } from '../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const KEY = 'cart:alice';
 

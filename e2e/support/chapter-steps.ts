@@ -1,11 +1,11 @@
 // Takes a lesson's step as a learner does, following the solution in the lesson's file.
 import type { Page } from '@playwright/test';
-import { lessonProblem } from '../../src/course/lessons/lesson-problem';
-import type { LessonProblem } from '../../src/course/lessons/lesson-schema';
-import type { Move } from '../../src/course/lessons/task-schema';
-import { firstPartOfWrite } from '../../src/course/lessons/write-steps';
-import { answerKey } from '../../src/course/problems/marking';
-import type { Problem } from '../../src/course/problems/problem';
+import { lessonProblem } from '#course/lessons/lesson-problem.ts';
+import type { LessonProblem } from '#course/lessons/lesson-schema.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import { firstPartOfWrite } from '#course/lessons/write-steps.ts';
+import { answerKey } from '#course/problems/marking.ts';
+import type { Problem } from '#course/problems/problem.ts';
 import type { InputDevice } from './input-devices';
 import { expect } from './test';
 

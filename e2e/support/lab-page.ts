@@ -1,10 +1,10 @@
 // Shared page actions and locators for the end-to-end tests.
 
 import type { Locator, Page } from '@playwright/test';
+import type { CreateOptions } from '#simulator/lab/api/lab-api.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { OBSERVED_LAB } from '../../scripts/browsers/observed-lab';
 import { whenLabOpens } from '../../scripts/browsers/when-lab-opens';
-import type { CreateOptions } from '../../src/lab/api/lab-api';
-import type { SettingsInput } from '../../src/protocol/settings';
 import { clusterRecord, expect } from './test';
 
 /** Opens the page and waits until the ring shows `nodes` live nodes. */

@@ -1,11 +1,11 @@
 // A model of students who share a browser. Each action is done on the page, and compared with the model.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import type { RandomStream } from '../../src/base/random';
-import { fixturePath } from '../../src/base/testing/fixtures';
-import type { Assignment, Item } from '../../src/course/assignments/assignment';
-import { COMPARE_CLOCKS } from '../../src/course/content/coding/versions';
-import { encodeLinkParameter } from '../../src/lab/runs/run-link';
+import type { RandomStream } from '#base/random.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import type { Assignment, Item } from '#course/assignments/assignment.ts';
+import { COMPARE_CLOCKS } from '#course/content/coding/versions.ts';
+import { encodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import { inPage } from './lab-page';
 import { asksBeforeClosing } from './stored-work';
 import { expect } from './test';

@@ -1,7 +1,7 @@
 // Extends Playwright's `test` to fail on console errors, cross-origin requests and controls in live regions.
 import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test';
-import type { ExecutorName } from '../../src/lab/api/lab-api';
-import type { SettingsInput } from '../../src/protocol/settings';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { controlsInLiveRegions } from './announcements';
 import { contextFor, releaseContext } from './shared-context';
 

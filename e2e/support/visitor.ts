@@ -1,7 +1,7 @@
 // A seeded visitor: it uses whatever controls the page offers, and checks the page after each action.
 import type { Page } from '@playwright/test';
-import { pick, type RandomStream, randomStream } from '../../src/base/random';
-import type { ExecutorName } from '../../src/lab/api/lab-api';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
 import { overlappingTexts } from './layout';
 import { advanceTime, stopTime } from './stepped-time';
 import { clusterRecord } from './test';

@@ -1,6 +1,6 @@
 // The workload of Jepsen's 2013 Riak test: five clients add numbers to one set by read-modify-write.
 // See docs/comparison.md.
-import { create } from '../../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const MINORITY = ['n1', 'n2'];
 const MAJORITY = ['n3', 'n4', 'n5'];

@@ -1,9 +1,9 @@
 // How long a user waits for a cluster of some age: at its link, and after a reload.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { labTime } from '../../src/base/ids';
-import { parseRun, type Run } from '../../src/lab/runs/run-file';
-import { encodeRunLink } from '../../src/lab/runs/run-link';
+import { labTime } from '#base/ids.ts';
+import { parseRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { ageClusterOnReload } from '../browsers/age-cluster';
 import { type Figures, withBenchPage } from './page-scenes';
 import { OVERNIGHT } from './replay';

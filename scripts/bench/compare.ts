@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
-import { STAGES } from '../../src/base/view-names';
+import { STAGES } from '#base/view-names.ts';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
 import { COMMAND_JOBS, measureCommand } from './command-jobs';

@@ -8,16 +8,16 @@ import { parseArgs } from 'node:util';
 import { execaSync } from 'execa';
 import { zipSync } from 'fflate';
 import Papa from 'papaparse';
-import { utf8 } from '../../src/base/bytes';
-import { assignmentText } from '../../src/course/assignments/assignment-file';
+import { utf8 } from '#base/bytes.ts';
+import { assignmentText } from '#course/assignments/assignment-file.ts';
 import {
   assignmentOf,
   exerciseItem,
   resultWithJitter,
   solvedSubmission,
-} from '../../src/course/assignments/testing/simulated-students';
-import { referenceAttempt } from '../../src/course/grading/solvability';
-import { requireTask } from '../../src/course/grading/task';
+} from '#course/assignments/testing/simulated-students.ts';
+import { referenceAttempt } from '#course/grading/solvability.ts';
+import { requireTask } from '#course/grading/task.ts';
 import { ensureLibrary } from '../build/library.mjs';
 import { ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';

@@ -1,5 +1,5 @@
 // Compares the CPU time needed to check a linearizable history and the same history with one stale read.
-import { parseHistory } from '../../src/interop/histories/history-file';
+import { parseHistory } from '#simulator/interop/histories/history-file.ts';
 
 const OPERATIONS = 12_500;
 const CLIENTS = 10;

@@ -1,6 +1,6 @@
 // Measures in-process requests per CPU second for metrics-only load, traced load and individual API calls. The variants
 // run sequentially in separate labs, so that none pays for another's garbage collection.
-import { create } from '../../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { cpuSeconds, median } from './variants';
 
 const CONCURRENCY = 512;

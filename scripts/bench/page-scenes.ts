@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright';
-import { STAGE_NAMES, type Stage } from '../../src/base/view-names';
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { withProfile, withSite } from '../browsers/automation.mjs';
 import { createHeapSampler } from '../suites/soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';

@@ -1,7 +1,7 @@
 // Prints the requests per CPU second of a program that uses a built library. `compare.ts` runs it in a process of its
 // own for each measurement, so that builds share neither a heap nor compiled code.
 // Arguments: the URL of lib/index.js, the number of measured rounds, and `awaited` to send one request at a time.
-import type { create } from '../../src/lab/node-lab';
+import type { create } from '#simulator/lab/node-lab.ts';
 import { measureSpeeds, sendApiRequests, sendAwaitedRequests } from './load';
 
 const [libraryUrl = '', rounds, style] = process.argv.slice(2);

@@ -1,8 +1,8 @@
 // Compares the start of a large cluster in three datacenters with that of the same nodes in one.
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { create } from '../../src/lab/node-lab';
-import type { SettingsInput } from '../../src/protocol/settings';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { median } from './variants';
 
 const NODES = 3000;

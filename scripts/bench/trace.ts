@@ -1,6 +1,6 @@
 // Benchmarks the UI's trace log: ingesting a full log and seeking within it.
-import type { LabEvent } from '../../src/cluster/wire/lab-event';
-import { MAX_EVENTS, TraceLog } from '../../src/trace/log/trace-log';
+import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
+import { MAX_EVENTS, TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { cpuSeconds, median } from './variants';
 import { runWorkload } from './workload';
 

@@ -1,7 +1,7 @@
 // Variants of the fixed workload, interleaved so that machine noise affects all equally. Compares CPU time rather than
 // wall time, because the lab is single-threaded and the machine may be shared.
-import type { LabEvent } from '../../src/cluster/wire/lab-event';
-import { TraceLog } from '../../src/trace/log/trace-log';
+import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { runWorkload, type Workload, type WorkloadResult } from './workload';
 
 export interface Variant {

@@ -1,17 +1,17 @@
 // The fixed benchmark workload: gets, puts with context and blind puts on five gossiping nodes. It is deterministic, so
 // every variant does the same work.
-import { addTime, requestId } from '../../src/base/ids';
-import { expectSync } from '../../src/base/maybe-promise';
-import { type RandomStream, randomStream } from '../../src/base/random';
-import { ClusterRun } from '../../src/cluster/conductor/run/cluster-run';
-import { newClusterOptions } from '../../src/cluster/conductor/run/cluster-state';
-import { InProcessExecutor } from '../../src/cluster/executors/in-process-executor';
-import type { LabEvent } from '../../src/cluster/wire/lab-event';
-import { prepareBoot } from '../../src/protocol/boot';
-import type { ClientRequest } from '../../src/protocol/inputs';
-import { settingsFrom } from '../../src/protocol/settings';
-import { valueFrom } from '../../src/protocol/value';
-import type { Clock } from '../../src/protocol/versions/clock';
+import { addTime, requestId } from '#base/ids.ts';
+import { expectSync } from '#base/maybe-promise.ts';
+import { type RandomStream, randomStream } from '#base/random.ts';
+import { ClusterRun } from '#simulator/cluster/conductor/run/cluster-run.ts';
+import { newClusterOptions } from '#simulator/cluster/conductor/run/cluster-state.ts';
+import { InProcessExecutor } from '#simulator/cluster/executors/in-process-executor.ts';
+import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
+import { prepareBoot } from '#store/protocol/boot.ts';
+import type { ClientRequest } from '#store/protocol/inputs.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
+import { valueFrom } from '#store/protocol/value.ts';
+import type { Clock } from '#store/protocol/versions/clock.ts';
 
 export interface Workload {
   readonly seed: number;

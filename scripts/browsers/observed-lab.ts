@@ -1,7 +1,7 @@
 // Gives tests the page's lab without making them a program. The page changes its playback once a method has been read
 // from `window.ringside`, and tests should see the playback that a user has.
 import type { JSHandle, Page } from 'playwright';
-import type { Lab } from '../../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 /** Runs in the page. `window.ringside` notices reads of its properties, but not of their descriptors. */
 export function observe(handle: Lab | undefined): Lab | undefined {

@@ -1,7 +1,7 @@
 // A hook that runs when `window.ringside` is assigned, before the page uses the lab.
 
 import type { Page } from 'playwright';
-import type { Lab } from '../../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { observe } from './observed-lab';
 
 type Work = (lab: Lab) => void;

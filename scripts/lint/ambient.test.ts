@@ -27,12 +27,17 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
     ['crypto.randomUUID()', MEMBERS],
   ].map(([expression = '', rule = ''], i) => {
     const source = `export const value = () => ${expression};\n`;
-    return [`src/protocol may not use ${expression}`, `src/protocol/clock-${i}.ts`, source, [rule]] as const;
+    return [
+      `src/store/protocol may not use ${expression}`,
+      `src/store/protocol/clock-${i}.ts`,
+      source,
+      [rule],
+    ] as const;
   }),
   ...['base', 'storage', 'cluster', 'trace', 'checks', 'lab', 'analysis', 'conflicts', 'course', 'interop'].map(
     (folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
   ),
-  ...['src/cluster/wall-clock.ts', 'src/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(
+  ...['src/simulator/cluster/wall-clock.ts', 'src/store/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(
     (path) => [`${path} may use them`, path, both, []] as const,
   ),
   ['the UI may not use the address', 'src/ui/link.ts', address, [GLOBALS]],
@@ -50,7 +55,7 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
   ['address.ts may use it', 'src/ui/browser/address.ts', address, []],
   [
     'pure arithmetic and worker messages are allowed',
-    'src/cluster/node/node.worker.ts',
+    'src/simulator/cluster/node/node.worker.ts',
     'export const value = Math.max(1, 2);\nself.onmessage = () => self.postMessage(value);\n',
     [],
   ],

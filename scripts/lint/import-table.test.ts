@@ -37,16 +37,17 @@ const thing = 'export const thing = 1;\nexport type Thing = number;\n';
 test('a project that follows the import rules has no violations', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
-    'src/protocol/value.ts':
+    'src/store/protocol/value.ts':
       "import { thing } from '../base/ids';\nexport const b = thing;\nexport type Thing = number;\n",
-    'src/protocol/a.test.ts':
+    'src/store/protocol/a.test.ts':
       "import { readFileSync } from 'node:fs';\nimport { test } from 'vitest';\nimport './value';\ntest('', () => readFileSync);\n",
-    'src/storage/disk-contract.ts': "import { test } from 'vitest';\nexport const suite = test;\n",
-    'src/storage/disk.test.ts': "import './disk-contract';\n",
-    'src/storage/indexeddb/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
-    'src/trace/events/a.ts':
+    'src/store/storage/disk-contract.ts': "import { test } from 'vitest';\nexport const suite = test;\n",
+    'src/store/storage/disk.test.ts': "import './disk-contract';\n",
+    'src/store/storage/indexeddb/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
+    'src/simulator/trace/events/a.ts':
       "import type { Thing } from '../../protocol/value';\nexport type Other = Thing | import('../../protocol/value').Thing;\n",
-    'src/lab/node-lab.ts': "import { b } from '../protocol/value';\nexport const lab = b;\nexport type Lab = number;\n",
+    'src/simulator/lab/node-lab.ts':
+      "import { b } from '../protocol/value';\nexport const lab = b;\nexport type Lab = number;\n",
     'src/entrypoints/a.ts': "import type { Lab } from '../lab/node-lab';\nexport const scenario: Lab = 1;\n",
     'src/ui/main.tsx':
       "import { useState } from 'react';\nimport { lab } from '../lab/node-lab';\nexport const Main = () => <p>import {useState(lab)}</p>;\n",
@@ -59,26 +60,27 @@ test('a project that follows the import rules has no violations', () => {
 test('each import rule reports a file that violates it', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
-    'src/storage/storage-event.ts': thing,
+    'src/store/storage/storage-event.ts': thing,
     'src/ui/features/share.ts': thing,
     'src/ui/views/ring.ts': "export const share = () => import('../features/share');\n",
     'src/ui/views/ring.test.tsx': "export const share = () => import('../features/share');\n",
     'src/base/up.ts': "export * from '../storage/storage-event';\n",
-    'src/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
-    'src/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
-    'src/protocol/hooked.ts': "import { useState } from 'react';\nexport const use = useState;\n",
-    'src/protocol/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
-    'src/protocol/path.ts': "import { join } from 'node:path';\nexport const glue = join;\n",
-    'src/protocol/tested.ts': "import { test } from 'vitest';\nexport const it = test;\n",
-    'src/protocol/shipping.ts': "import './a.test';\n",
-    'src/protocol/a.test.ts': "import '../ui/view';\n",
-    'src/protocol/nowhere.ts': "import './missing';\n",
-    'src/protocol/one.ts': "import { two } from './two';\nexport const one = () => two;\n",
-    'src/protocol/two.ts': "import { one } from './one';\nexport const two = () => one;\n",
-    'src/protocol/left.ts': "import type { Right } from './right';\nexport type Left = Right[];\n",
-    'src/protocol/right.ts': "import type { Left } from './left';\nexport type Right = { left: Left };\n",
-    'src/trace/events/values.ts': "import { thing } from '../../storage/storage-event';\nexport const copy = thing;\n",
-    'src/storage/proxied.ts': "import { wrap } from 'comlink';\nexport const remote = wrap;\n",
+    'src/store/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
+    'src/store/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
+    'src/store/protocol/hooked.ts': "import { useState } from 'react';\nexport const use = useState;\n",
+    'src/store/protocol/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
+    'src/store/protocol/path.ts': "import { join } from 'node:path';\nexport const glue = join;\n",
+    'src/store/protocol/tested.ts': "import { test } from 'vitest';\nexport const it = test;\n",
+    'src/store/protocol/shipping.ts': "import './a.test';\n",
+    'src/store/protocol/a.test.ts': "import '../ui/view';\n",
+    'src/store/protocol/nowhere.ts': "import './missing';\n",
+    'src/store/protocol/one.ts': "import { two } from './two';\nexport const one = () => two;\n",
+    'src/store/protocol/two.ts': "import { one } from './one';\nexport const two = () => one;\n",
+    'src/store/protocol/left.ts': "import type { Right } from './right';\nexport type Left = Right[];\n",
+    'src/store/protocol/right.ts': "import type { Left } from './left';\nexport type Right = { left: Left };\n",
+    'src/simulator/trace/events/values.ts':
+      "import { thing } from '../../storage/storage-event';\nexport const copy = thing;\n",
+    'src/store/storage/proxied.ts': "import { wrap } from 'comlink';\nexport const remote = wrap;\n",
     'src/ui/view.tsx': "import { thing } from '../storage/storage-event';\nexport const View = () => <p>{thing}</p>;\n",
     'src/ui/built.ts': "import { build } from 'vite';\nexport const run = build;\n",
     'src/ui/borrowed.ts': "import { line } from 'd3-shape';\nexport const draw = line;\n",
@@ -87,8 +89,8 @@ test('each import rule reports a file that violates it', () => {
     'src/ui/state/store.ts': thing,
     'src/ui/state/upward.ts': "import '../app/mount';\n",
     'src/attic/a.ts': "import '../base/ids';\n",
-    'src/cluster/conductor/conductor.ts': thing,
-    'src/cluster/node/host.ts': "import '../conductor/conductor';\n",
+    'src/simulator/cluster/conductor/conductor.ts': thing,
+    'src/simulator/cluster/node/host.ts': "import '../conductor/conductor';\n",
   });
 
   expect(violations).toEqual([

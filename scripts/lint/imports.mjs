@@ -30,9 +30,9 @@ process.exitCode = errors.length === 0 ? 0 : 1;
  * @param {import('dependency-cruiser').IModule[]} modules
  */
 function folderCycles(modules) {
-  // src/protocol is a single state machine, so it counts as one folder.
+  // src/store/protocol is a single state machine, so it counts as one folder.
   const folderOf = (/** @type {string} */ file) =>
-    file.startsWith('src/protocol/') ? 'src/protocol' : posix.dirname(file);
+    file.startsWith('src/store/protocol/') ? 'src/store/protocol' : posix.dirname(file);
   /** @type {Map<string, Map<string, string>>} for each folder, one example import of each folder that it uses */
   const graph = new Map();
   for (const { source, dependencies } of modules.filter(({ source }) => !new RegExp(TESTS).test(source))) {

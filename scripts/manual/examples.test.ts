@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { OperationResult } from '../../src/lab/api/lab-api';
-import { checkLab } from '../../src/lab/guarantees/check-report';
-import { create } from '../../src/lab/node-lab';
-import { runScript, validateScript } from '../../src/lab/scripts/script';
+import type { OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
 
 const FOLDER = join(import.meta.dirname, '../../examples');
 

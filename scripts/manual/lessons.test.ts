@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
-import { DEMO, LESSONS } from '../../src/course/content/lessons/index';
-import { type Lesson, parseLesson, validateLesson } from '../../src/course/lessons/lesson';
-import { narrateLesson } from '../../src/course/lessons/narrate-lesson';
-import { unknownPartWarnings } from '../../src/course/lessons/unknown-parts';
-import { replay } from '../../src/lab/node-lab';
+import { DEMO, LESSONS } from '#course/content/lessons/index.ts';
+import { type Lesson, parseLesson, validateLesson } from '#course/lessons/lesson.ts';
+import { narrateLesson } from '#course/lessons/narrate-lesson.ts';
+import { unknownPartWarnings } from '#course/lessons/unknown-parts.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 

@@ -1,10 +1,10 @@
 // The files that a page of the manual expects its reader to have, such as the submissions of a class.
 import { zipSync } from 'fflate';
-import { assert } from '../../src/base/assert';
-import { utf8 } from '../../src/base/bytes';
-import { assignmentText, parseAssignment } from '../../src/course/assignments/assignment-file';
-import { assignmentOf, solvedSubmission } from '../../src/course/assignments/testing/simulated-students';
-import { readyTasks } from '../../src/course/design/task-scenarios';
+import { assert } from '#base/assert.ts';
+import { utf8 } from '#base/bytes.ts';
+import { assignmentText, parseAssignment } from '#course/assignments/assignment-file.ts';
+import { assignmentOf, solvedSubmission } from '#course/assignments/testing/simulated-students.ts';
+import { readyTasks } from '#course/design/task-scenarios.ts';
 import type { CodeBlock } from './code-blocks';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;

@@ -1,6 +1,6 @@
 // `npm run differential [operations] [seed]`: differential test of four engine configurations against LevelDB.
 // Defaults to a million operations.
-import { compareWithLevel } from '../../src/storage/testing/differential';
+import { compareWithLevel } from '#store/storage/testing/differential.ts';
 
 const total = Number(process.argv[2] ?? 1_000_000);
 const firstSeed = Number(process.argv[3] ?? 1);

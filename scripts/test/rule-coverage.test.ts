@@ -34,19 +34,20 @@ test('rule coverage counts only the passed tests of a Vitest report, in a clone 
   ];
   expect(
     passedTests(
-      reportOf({ testResults: [{ name: '/scripts/repo/src/lab/a.test.ts', assertionResults }] }),
+      reportOf({ testResults: [{ name: '/scripts/repo/src/simulator/lab/a.test.ts', assertionResults }] }),
       '/scripts/repo',
     ),
   ).toEqual(['rule 1: a']);
 });
 
-test.each(['/repo/scripts/a.test.ts', '/repo/src/checks/a.test.ts', join('/repo/src/trace/a.test.ts')])(
-  'rule coverage ignores tests that do not exercise the store: %s',
-  (name) => {
-    const assertionResults = [{ status: 'passed', fullName: 'rule 1: a' }];
-    expect(passedTests(reportOf({ testResults: [{ name, assertionResults }] }), '/repo')).toEqual([]);
-  },
-);
+test.each([
+  '/repo/scripts/a.test.ts',
+  '/repo/src/simulator/checks/a.test.ts',
+  join('/repo/src/simulator/trace/a.test.ts'),
+])('rule coverage ignores tests that do not exercise the store: %s', (name) => {
+  const assertionResults = [{ status: 'passed', fullName: 'rule 1: a' }];
+  expect(passedTests(reportOf({ testResults: [{ name, assertionResults }] }), '/repo')).toEqual([]);
+});
 
 test('rule coverage counts only the passed tests of a Playwright report, including their suite names', () => {
   const spec = (title: string, ok: boolean, status: string) => ({

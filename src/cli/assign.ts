@@ -1,11 +1,11 @@
 // The `assign` subcommand: verifies an assignment file, prints its link and can write a Gradescope autograder.
 import { readdir, readFile } from 'node:fs/promises';
 import { type Zippable, zipSync } from 'fflate';
-import { utf8 } from '../base/bytes';
-import { loopbackWarning } from '../base/loopback-warning';
-import { type Assignment, sumPoints } from '../course/assignments/assignment';
-import { assignmentLink, assignmentText, parseAssignment } from '../course/assignments/assignment-file';
-import { verifyAssignment } from '../course/assignments/verify-assignment';
+import { utf8 } from '#base/bytes.ts';
+import { loopbackWarning } from '#base/loopback-warning.ts';
+import { type Assignment, sumPoints } from '#course/assignments/assignment.ts';
+import { assignmentLink, assignmentText, parseAssignment } from '#course/assignments/assignment-file.ts';
+import { verifyAssignment } from '#course/assignments/verify-assignment.ts';
 import { type assignCommand, DEFAULT_DEADLINE_SECONDS, type OptionsOf } from './command-options';
 import { readText } from './files';
 import { filesMatching, OutputFiles } from './output-files';

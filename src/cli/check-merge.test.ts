@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { runOwnCheck } from '../conflicts/checker/check-merge';
 import { ownReportText } from '../conflicts/checker/report';
 import { runSubcommand } from './subcommands';

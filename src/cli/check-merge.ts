@@ -1,8 +1,14 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 
-import { isRecord } from '../base/collections';
-import { LabError } from '../base/lab-error';
-import { countOf } from '../base/text/count-of';
+import { isRecord } from '#base/collections.ts';
+import { LabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import {
+  type ConflictExport,
+  deletedLeavesText,
+  deletesText,
+  obstacleOf,
+} from '#simulator/interop/data/database-export.ts';
 import { isSearchable, parseMergeCheck } from '../conflicts/checker/check-input';
 import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
 import {
@@ -19,7 +25,6 @@ import { ownReportText, reportText } from '../conflicts/checker/report';
 import { passes } from '../conflicts/checker/verdict';
 import { absentPathsText, modelFor } from '../conflicts/model/declarations';
 import type { ModelSpec } from '../conflicts/model/model-spec';
-import { type ConflictExport, deletedLeavesText, deletesText, obstacleOf } from '../interop/data/database-export';
 import type { checkMergeCommand, OptionsOf } from './command-options';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { ModuleThread, requireModuleFile } from './merge-module';

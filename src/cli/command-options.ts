@@ -1,7 +1,7 @@
 // The arguments and options of each subcommand, from which Commander parses the command line and writes the help.
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
+import { DEFAULT_TIMEOUT_SECONDS } from '#course/grading/worker-pool.ts';
 import { DEFAULT_PORT, isPort } from './page.mjs';
 
 /** The parsed options of a subcommand, as in `OptionsOf<typeof labCommand>`. */

@@ -1,16 +1,17 @@
 // `lab --vary`: runs a script or a run under several designs, and prints their figures.
-import { runComparison, varyScenario } from '../analysis/comparison/compare';
-import { type Comparison, hasOwnQuorums, parseComparison, seedsOf } from '../analysis/comparison/comparison';
-import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../analysis/comparison/metrics';
-import { type DesignSummary, reportOf, type Summary, summarise } from '../analysis/comparison/report';
-import { LabError } from '../base/lab-error';
-import { comparisonCsv } from '../interop/exporters/comparison-csv';
-import type { DetectedFile } from '../interop/files/detect-file';
-import { withoutReloads } from '../lab/runs/branch';
-import { parseRun, type Run } from '../lab/runs/run-file';
-import { parseScript } from '../lab/scripts/script';
-import { SETTING_NAMES } from '../protocol/settings';
-import { datacenterText, sidesText } from '../trace/story/statements/traffic-text';
+
+import { LabError } from '#base/lab-error.ts';
+import { runComparison, varyScenario } from '#simulator/analysis/comparison/compare.ts';
+import { type Comparison, hasOwnQuorums, parseComparison, seedsOf } from '#simulator/analysis/comparison/comparison.ts';
+import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '#simulator/analysis/comparison/metrics.ts';
+import { type DesignSummary, reportOf, type Summary, summarise } from '#simulator/analysis/comparison/report.ts';
+import { comparisonCsv } from '#simulator/interop/exporters/comparison-csv.ts';
+import type { DetectedFile } from '#simulator/interop/files/detect-file.ts';
+import { withoutReloads } from '#simulator/lab/runs/branch.ts';
+import { parseRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import { parseScript } from '#simulator/lab/scripts/script.ts';
+import { datacenterText, sidesText } from '#simulator/trace/story/statements/traffic-text.ts';
+import { SETTING_NAMES } from '#store/protocol/settings.ts';
 import type { labCommand, OptionsOf } from './command-options';
 import { type OutputFiles, tablesLike } from './output-files';
 

@@ -1,12 +1,16 @@
 // Where `debug` and `check-merge` get their conflicts: a conflict file, a database's export, or the database itself.
 
-import { LabError } from '../base/lab-error';
-import { countOf } from '../base/text/count-of';
+import { LabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import {
+  type ConflictExport,
+  readConflictExport,
+  withoutHttpHeaders,
+} from '#simulator/interop/data/database-export.ts';
+import { rejectBinaryResponse } from '#simulator/interop/data/multipart.ts';
 import { parseModel } from '../conflicts/checker/check-input';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { readLiteral } from '../conflicts/values/read-literal';
-import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../interop/data/database-export';
-import { rejectBinaryResponse } from '../interop/data/multipart';
 import { openDatabase } from './couchdb-client';
 import { scanDatabase } from './couchdb-scan';
 import { readText } from './files';

@@ -3,8 +3,8 @@ import { unescape as decodeLeniently } from 'node:querystring';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getStreamAsBuffer, MaxBufferError } from 'get-stream';
 import type { z } from 'zod';
-import { LabError, tryIgnoringLabError } from '../base/lab-error';
-import { parseJsonDocuments } from '../interop/data/json-documents';
+import { LabError, tryIgnoringLabError } from '#base/lab-error.ts';
+import { parseJsonDocuments } from '#simulator/interop/data/json-documents.ts';
 
 const TIMEOUT_SECONDS = 60;
 const MAX_RESPONSE_MIB = 256;

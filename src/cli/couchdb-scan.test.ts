@@ -5,8 +5,8 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
-import { longIntegers } from '../base/testing/long-integers';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { longIntegers } from '#base/testing/long-integers.ts';
 import { openDatabase } from './couchdb-client';
 import { scanDatabase } from './couchdb-scan';
 

@@ -2,9 +2,9 @@
 // entries before the script's first step.
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { LabError, thrownMessage } from '../base/lab-error';
-import { didYouMean } from '../base/text/did-you-mean';
-import { joinWithAnd } from '../base/text/format-list';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
 import {
   checkFileSize,
   type DataFile,
@@ -12,11 +12,11 @@ import {
   type ImportOptions,
   type NumberFormat,
   type ParsedData,
-} from '../interop/data/data-file';
-import { putEntries } from '../interop/data/put-entries';
-import { type DetectedFile, detectFile } from '../interop/files/detect-file';
-import { INPUT_FORMATS, type InputFormat } from '../interop/files/input-formats';
-import type { Lab } from '../lab/api/lab-api';
+} from '#simulator/interop/data/data-file.ts';
+import { putEntries } from '#simulator/interop/data/put-entries.ts';
+import { type DetectedFile, detectFile } from '#simulator/interop/files/detect-file.ts';
+import { INPUT_FORMATS, type InputFormat } from '#simulator/interop/files/input-formats.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { MAX_INPUT_MIB, readBytes } from './files';
 
 export interface DataOptions {

@@ -6,8 +6,10 @@ import { realpath } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { dirname, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { thrownMessage } from '../base/lab-error';
-import { tryParseJson } from '../base/text/json-text';
+import { thrownMessage } from '#base/lab-error.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { MAX_DATA_MIB } from '#simulator/interop/data/data-file.ts';
+import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
 import { isAllowedOrigin } from '../classroom/server/origin';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import type { MergeCheck } from '../conflicts/checker/check-input';
@@ -19,8 +21,6 @@ import {
   statusRequestSchema,
   TOKEN_PARAMETER,
 } from '../conflicts/debug-protocol';
-import { MAX_DATA_MIB } from '../interop/data/data-file';
-import type { ConflictExport } from '../interop/data/database-export';
 import { readText } from './files';
 import { findTsconfig } from './import-module';
 import type { JobFailure } from './module-jobs';

@@ -9,10 +9,10 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import { type ModuleStatus, parseResponse } from '../conflicts/debug-protocol';
-import type { ConflictExport } from '../interop/data/database-export';
 import { bundleModule } from './testing/bundle-module';
 
 const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };

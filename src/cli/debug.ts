@@ -1,5 +1,5 @@
 // The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
-import { LabError, thrownMessage } from '../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { validateCall } from '../conflicts/calls/module-run';
 import { parseMergeCheck } from '../conflicts/checker/check-input';
 import type { debugCommand, OptionsOf } from './command-options';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { EventRecorder } from './event-recorder';
 
 it('the recorder fails above its limit, and gives no part of the run', async () => {

@@ -1,7 +1,7 @@
 // Keeps a run's events as they happen, because the lab's own trace drops the oldest ones of a long run.
-import { LabError } from '../base/lab-error';
-import type { LabEvent } from '../trace/events/event';
-import type { TraceLog } from '../trace/log/trace-log';
+import { LabError } from '#base/lab-error.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 
 /** The largest export of this many events still fits into one string, and the events into Node's default heap. */
 const MAX_RECORDED_EVENTS = 1_500_000;

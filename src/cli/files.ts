@@ -1,9 +1,9 @@
 // File input for the command line. Turns system errors into readable messages.
 import { createReadStream } from 'node:fs';
 import { getStreamAsArrayBuffer, MaxBufferError } from 'get-stream';
-import { LabError, thrownMessage } from '../base/lab-error';
-import { decodeText } from '../base/text/decode-text';
-import { type JsonText, parseJsonFile } from '../base/text/json-text';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { decodeText } from '#base/text/decode-text.ts';
+import { type JsonText, parseJsonFile } from '#base/text/json-text.ts';
 
 export const MAX_INPUT_MIB = 128;
 

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getOrInsert } from '../base/collections';
-import { fixturePath } from '../base/testing/fixtures';
-import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
+import { getOrInsert } from '#base/collections.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { type GradingJob, gradeJob, type Outcome } from '#course/grading/grading-job.ts';
 import { gradeCommand } from './command-options';
 import { run } from './grade';
 

@@ -4,15 +4,15 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { escapePath, glob } from 'tinyglobby';
-import { LabError } from '../base/lab-error';
-import type { FileEntry } from '../base/zip-entries';
+import { LabError } from '#base/lab-error.ts';
+import type { FileEntry } from '#base/zip-entries.ts';
 import {
   type CollectedFile,
   type CollectOptions,
   collectFiles,
   downloadTooLargeError,
   MAX_FILES,
-} from '../interop/gradebook/collect-files';
+} from '#course/gradebook/collect-files.ts';
 import { fileErrorReason, readBytes } from './files';
 
 export async function readUploads(

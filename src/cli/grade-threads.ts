@@ -1,7 +1,7 @@
 // Runs grading jobs on worker threads. This module is also each thread's entry point.
 import { parentPort, workerData } from 'node:worker_threads';
-import { type GradingJob, gradeJob, type JobRunner, type Outcome } from '../course/grading/grading-job';
-import { createPooledJobRunner, type PoolWorker } from '../course/grading/worker-pool';
+import { type GradingJob, gradeJob, type JobRunner, type Outcome } from '#course/grading/grading-job.ts';
+import { createPooledJobRunner, type PoolWorker } from '#course/grading/worker-pool.ts';
 import { spawnThread } from './thread';
 
 const ROLE = 'ringside-grader';

@@ -1,25 +1,25 @@
 // The `grade` subcommand: replays students' work and writes the grades as CSV.
 
 import { stringify } from 'csv-stringify/sync';
-import { LabError } from '../base/lab-error';
-import { formatOf } from '../base/text/parse-file';
-import type { Assignment } from '../course/assignments/assignment';
-import { parseAssignment } from '../course/assignments/assignment-file';
-import type { JobRunner } from '../course/grading/grading-job';
-import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
-import { gradebookToShow } from '../interop/gradebook/anonymity';
-import { answersText } from '../interop/gradebook/answers-report';
+import { LabError } from '#base/lab-error.ts';
+import { formatOf } from '#base/text/parse-file.ts';
+import type { Assignment } from '#course/assignments/assignment.ts';
+import { parseAssignment } from '#course/assignments/assignment-file.ts';
+import { gradebookToShow } from '#course/gradebook/anonymity.ts';
+import { answersText } from '#course/gradebook/answers-report.ts';
 import {
   differenceText,
   fillSheet,
   findGradeColumn,
   parseMaximum,
   statesMaximum,
-} from '../interop/gradebook/fill-sheet';
-import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
-import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
-import { buildRoster } from '../interop/gradebook/roster';
-import { parseSheet, type Sheet, sheetError } from '../interop/gradebook/sheet';
+} from '#course/gradebook/fill-sheet.ts';
+import { type Gradebook, gradeClass, studentLabel } from '#course/gradebook/gradebook.ts';
+import { classSummary, filesCsv, gradesCsv } from '#course/gradebook/reports.ts';
+import { buildRoster } from '#course/gradebook/roster.ts';
+import { parseSheet, type Sheet, sheetError } from '#course/gradebook/sheet.ts';
+import type { JobRunner } from '#course/grading/grading-job.ts';
+import { gradeSubmissions, type Submission, type Verdict } from '#course/grading/verdicts.ts';
 import type { gradeCommand, OptionsOf } from './command-options';
 import { readBytes, readText } from './files';
 import { readUploads } from './grade-input';

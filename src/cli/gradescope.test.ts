@@ -1,10 +1,10 @@
 // What the autograder shows to a student, and what it keeps for the teacher.
 import { describe, expect, it } from 'vitest';
-import { seedOfRound } from '../course/assignments/assigned-problem';
-import type { Assignment, ProblemItem } from '../course/assignments/assignment';
-import { assignmentText } from '../course/assignments/assignment-file';
-import { submissionText } from '../course/assignments/submission';
-import { assignmentOf, exerciseItem, solvedSubmission } from '../course/assignments/testing/simulated-students';
+import { seedOfRound } from '#course/assignments/assigned-problem.ts';
+import type { Assignment, ProblemItem } from '#course/assignments/assignment.ts';
+import { assignmentText } from '#course/assignments/assignment-file.ts';
+import { submissionText } from '#course/assignments/submission.ts';
+import { assignmentOf, exerciseItem, solvedSubmission } from '#course/assignments/testing/simulated-students.ts';
 import { commandFolder } from './testing/command-folder';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
 import { subcommand } from './testing/subcommand';

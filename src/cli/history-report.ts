@@ -1,16 +1,16 @@
 // Prints the consistency verdict for an imported history, then minimises and prints any counterexample.
 import { setImmediate } from 'node:timers/promises';
-import { LabError } from '../base/lab-error';
-import { countOf } from '../base/text/count-of';
-import { type HistorySource, parseHistory } from '../interop/histories/history-file';
+import { LabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { type HistorySource, parseHistory } from '#simulator/interop/histories/history-file.ts';
 import {
   type Counterexample,
   DEFAULT_BUDGET_SECONDS,
   describeMinimisation,
   type Minimisation,
   runMinimisation,
-} from '../interop/histories/minimisation';
-import type { Execution } from '../interop/histories/space-time';
+} from '#simulator/interop/histories/minimisation.ts';
+import type { Execution } from '#simulator/interop/histories/space-time.ts';
 import { withPathInErrors } from './data-import';
 
 interface HistoryOptions {

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from './testing/command-folder';
 import { subcommand } from './testing/subcommand';
 

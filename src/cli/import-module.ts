@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseTsconfig } from 'get-tsconfig';
-import { thrownMessage } from '../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { placeText } from './error-place';
 import { nearestFile, readSettingsFile } from './project-files';
 import { tsxApiUrl } from './thread';

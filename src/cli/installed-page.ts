@@ -1,7 +1,7 @@
 // The `page` subcommand: serves the prebuilt page that ships in the package.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { LabError, thrownMessage } from '../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import type { OptionsOf, pageCommand } from './command-options';
 import { servePage } from './page.mjs';
 

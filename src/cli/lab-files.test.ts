@@ -1,8 +1,8 @@
 // What the `lab` command makes of files that resemble another type, and when it refuses an export.
 import { readFileSync, truncateSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
-import { TRACE_LIMITS } from '../trace/log/trace-log';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { TRACE_LIMITS } from '#simulator/trace/log/trace-log.ts';
 import { commandFolder } from './testing/command-folder';
 import { subcommand } from './testing/subcommand';
 

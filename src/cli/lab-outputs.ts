@@ -1,15 +1,15 @@
 // The files that the `lab` subcommand writes after a run: the run itself, a draft lesson and the exports.
-import { LabError } from '../base/lab-error';
-import { lessonFromRun } from '../course/lessons/lesson-from-run';
-import { exportAllDisks } from '../interop/data/key-export';
-import { keysAsCsv, keysAsJson } from '../interop/data/ringside-format';
-import { storedKeysOnDisks } from '../interop/data/stored-keys';
-import { exportCsv } from '../interop/exporters/csv';
-import { untracedLoadsText } from '../interop/exporters/export-gaps';
-import { EXPORT_FORMATS, type ExportFormat, exportTrace } from '../interop/exporters/exporters';
-import type { ObservableLab } from '../lab/api/lab-api';
-import { captureRun, serialiseRun } from '../lab/runs/run-file';
-import type { LabEvent } from '../trace/events/event';
+import { LabError } from '#base/lab-error.ts';
+import { lessonFromRun } from '#course/lessons/lesson-from-run.ts';
+import { exportAllDisks } from '#simulator/interop/data/key-export.ts';
+import { keysAsCsv, keysAsJson } from '#simulator/interop/data/ringside-format.ts';
+import { storedKeysOnDisks } from '#simulator/interop/data/stored-keys.ts';
+import { exportCsv } from '#simulator/interop/exporters/csv.ts';
+import { untracedLoadsText } from '#simulator/interop/exporters/export-gaps.ts';
+import { EXPORT_FORMATS, type ExportFormat, exportTrace } from '#simulator/interop/exporters/exporters.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { captureRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import type { labCommand, OptionsOf } from './command-options';
 import type { EventRecorder } from './event-recorder';
 import {

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { assert } from '../base/assert';
-import { encodeLessonLink } from '../lab/runs/run-link';
-import * as invariants from '../protocol/versions/invariants';
+import { assert } from '#base/assert.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
+import * as invariants from '#store/protocol/versions/invariants.ts';
 import { subcommand } from './testing/subcommand';
 
 const run = subcommand('lab');

@@ -1,26 +1,32 @@
 // The `lab` subcommand: runs a script, replays a saved run or prints a lesson, all in this process. With --check it
 // exits non-zero if the run violates a guarantee of its settings.
 
-import { linkedComparisonText } from '../analysis/comparison/experiments';
-import { LabError } from '../base/lab-error';
-import { tryParseJson } from '../base/text/json-text';
-import { EXPORT_FORMATS, EXPORTERS } from '../interop/exporters/exporters';
-import type { DetectedFile } from '../interop/files/detect-file';
-import type { Lab, OperationResult } from '../lab/api/lab-api';
-import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
-import { create, replay } from '../lab/node-lab';
-import { describeFailedAssertion } from '../lab/runs/failed-assertion';
-import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
-import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun, sessionNumberOf } from '../lab/runs/run-file';
-import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
-import { looksLikeScript, parseScript, runScript, stepText } from '../lab/scripts/script';
-import { workOfScript } from '../lab/scripts/script-work';
-import type { LabEvent } from '../trace/events/event';
-import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
-import { RECORD_EVENTS } from '../trace/projections/records';
-import type { Beat } from '../trace/story/beat';
-import { beatsOf } from '../trace/story/story';
-import { momentText, timeSpanText } from '../trace/text/units';
+import { LabError } from '#base/lab-error.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { linkedComparisonText } from '#simulator/analysis/comparison/experiments.ts';
+import { EXPORT_FORMATS, EXPORTERS } from '#simulator/interop/exporters/exporters.ts';
+import type { DetectedFile } from '#simulator/interop/files/detect-file.ts';
+import type { Lab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { checkLab, formatCheckReport } from '#simulator/lab/guarantees/check-report.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { describeFailedAssertion } from '#simulator/lab/runs/failed-assertion.ts';
+import { longWorkWarning, workOfRun } from '#simulator/lab/runs/replay-work.ts';
+import {
+  matchesTraceHash,
+  mismatchText,
+  parseRun,
+  type Run as SavedRun,
+  sessionNumberOf,
+} from '#simulator/lab/runs/run-file.ts';
+import { decodeLessonLink, decodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { looksLikeScript, parseScript, runScript, stepText } from '#simulator/lab/scripts/script.ts';
+import { workOfScript } from '#simulator/lab/scripts/script-work.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { computeLoadResult, type LoadFigures, type LoadResult } from '#simulator/trace/projections/load-metrics.ts';
+import { RECORD_EVENTS } from '#simulator/trace/projections/records.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { momentText, timeSpanText } from '#simulator/trace/text/units.ts';
 import type { labCommand, OptionsOf } from './command-options';
 import { printComparison } from './compare';
 import {

@@ -2,7 +2,7 @@
 
 import { isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { LabError, thrownMessage } from '../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { memoryBackend, redisBackend } from '../classroom/server/backend';
 import { openClassroom } from '../classroom/server/classroom';
 import { isLoopback } from '../classroom/server/origin';

@@ -2,7 +2,7 @@
 // The commands on files with 64-bit ids that a double could hold.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from './testing/command-folder';
 import { subcommand } from './testing/subcommand';
 

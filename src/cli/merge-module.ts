@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { type Worker, workerData } from 'node:worker_threads';
-import { LabError, thrownMessage } from '../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type Place, placeInStack, placeText, stackOfThread } from './error-place';
 import type { JobReply, LoadMessage, LoadOutput, ModuleJob, ThreadData, ThreadMessage } from './module-jobs';
 import { spawnThread } from './thread';

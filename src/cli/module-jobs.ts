@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { format } from 'node:util';
 import { parentPort } from 'node:worker_threads';
-import { LabError, thrownMessage } from '../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import { chooseExport, findSyntaxError, runModuleCall } from '../conflicts/calls/module-run';
 import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';

@@ -3,7 +3,7 @@
 import { linkSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { utf8 } from '../base/bytes';
+import { utf8 } from '#base/bytes.ts';
 import { commandFolder } from './testing/command-folder';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
 import { subcommand } from './testing/subcommand';

@@ -3,7 +3,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { format, parse, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { LabError } from '../base/lab-error';
+import { LabError } from '#base/lab-error.ts';
 import { fileErrorReason } from './files';
 
 const SAMPLE_BYTES = 64 * 1024;

@@ -1,17 +1,17 @@
 // Formats a lesson for the terminal: its text, its questions and answers, and any claims that the trace contradicts.
 
-import { parseLesson } from '../course/lessons/lesson';
-import { lessonProblem } from '../course/lessons/lesson-problem';
-import { answerLetter, closingNotes, solutionText } from '../course/lessons/lesson-text';
-import { workOfLesson } from '../course/lessons/lesson-work';
-import { type NarratedStep, narrateLesson } from '../course/lessons/narrate-lesson';
-import { unknownPartWarnings } from '../course/lessons/unknown-parts';
-import { answerKey } from '../course/problems/marking';
-import type { Problem } from '../course/problems/problem';
-import type { ObservableLab } from '../lab/api/lab-api';
-import { replay } from '../lab/node-lab';
-import { longWorkWarning } from '../lab/runs/replay-work';
-import type { Run } from '../lab/runs/run-file';
+import { parseLesson } from '#course/lessons/lesson.ts';
+import { lessonProblem } from '#course/lessons/lesson-problem.ts';
+import { answerLetter, closingNotes, solutionText } from '#course/lessons/lesson-text.ts';
+import { workOfLesson } from '#course/lessons/lesson-work.ts';
+import { type NarratedStep, narrateLesson } from '#course/lessons/narrate-lesson.ts';
+import { unknownPartWarnings } from '#course/lessons/unknown-parts.ts';
+import { answerKey } from '#course/problems/marking.ts';
+import type { Problem } from '#course/problems/problem.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { longWorkWarning } from '#simulator/lab/runs/replay-work.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { EventRecorder } from './event-recorder';
 import { printWarning } from './terminal';
 

@@ -1,6 +1,6 @@
 // What `lab` says of runs that once got two answers. The sweep in request-accounting tests each kind at random.
 import { afterEach, expect, test, vi } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { subcommand } from './testing/subcommand';
 
 const run = subcommand('lab');

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { readConflictExport, withoutHttpHeaders } from '../interop/data/database-export';
-import { detectFile } from '../interop/files/detect-file';
-import type { OpenOptions } from '../interop/files/input-formats';
+import { readConflictExport, withoutHttpHeaders } from '#simulator/interop/data/database-export.ts';
+import { detectFile } from '#simulator/interop/files/detect-file.ts';
+import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
 import { conflictFileReader } from './conflict-source';
 
 const pathOf = (name: string) => fileURLToPath(new URL(`../integration/fixtures/riak/http/${name}`, import.meta.url));

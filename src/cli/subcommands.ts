@@ -1,6 +1,6 @@
 // Dispatches the command line to a subcommand, whose code is loaded only then, and turns errors into exit codes.
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { LabError } from '../base/lab-error';
+import { LabError } from '#base/lab-error.ts';
 import {
   assignCommand,
   checkMergeCommand,

@@ -1,10 +1,10 @@
 // Validates the options of the `swarm` subcommand.
 
-import { LabError } from '../base/lab-error';
-import { type SettingsInput, settingsFrom } from '../protocol/settings';
-import { type Plan, parsePlan } from '../swarm/plan';
-import type { SeedOptions } from '../swarm/run-seed';
-import { SCENARIO_NAMES } from '../swarm/scenarios';
+import { LabError } from '#base/lab-error.ts';
+import { type Plan, parsePlan } from '#simulator/swarm/plan.ts';
+import type { SeedOptions } from '#simulator/swarm/run-seed.ts';
+import { SCENARIO_NAMES } from '#simulator/swarm/scenarios.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import type { OptionsOf, swarmCommand } from './command-options';
 import { parseJsonInput, readText } from './files';
 

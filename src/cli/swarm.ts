@@ -3,11 +3,11 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { LabError } from '../base/lab-error';
-import { PROBES, type ProbeName } from '../base/probe';
-import type { Finding } from '../swarm/finding';
-import { minimise } from '../swarm/minimise';
-import type { Plan } from '../swarm/plan';
+import { LabError } from '#base/lab-error.ts';
+import { PROBES, type ProbeName } from '#base/probe.ts';
+import type { Finding } from '#simulator/swarm/finding.ts';
+import { minimise } from '#simulator/swarm/minimise.ts';
+import type { Plan } from '#simulator/swarm/plan.ts';
 import {
   checkNamesOf,
   checkPlan,
@@ -16,7 +16,7 @@ import {
   runSeed,
   type SeedOptions,
   type SeedReport,
-} from '../swarm/run-seed';
+} from '#simulator/swarm/run-seed.ts';
 import type { OptionsOf, swarmCommand } from './command-options';
 import { type FileKind, filesMatching, OutputFiles } from './output-files';
 import { parseSwarmArguments, readPlanFile, type SwarmArguments } from './swarm-arguments';

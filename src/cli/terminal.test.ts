@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { afterEach, expect, it, vi } from 'vitest';
-import { create } from '../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { guardConsole, printWarning, withProgress } from './terminal';
 
 const { isTTY } = process.stderr;

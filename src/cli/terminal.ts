@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { clearInterval, setInterval } from 'node:timers';
 import { format } from 'node:util';
-import { meterLabTime } from '../base/time-meter';
+import { meterLabTime } from '#base/time-meter.ts';
 
 const QUIET_MS = 3000;
 const REFRESH_MS = 1000;

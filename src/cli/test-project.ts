@@ -1,7 +1,7 @@
 // Finds the test runner of the user's project, and a place where it will find a copied test.
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { shellWord } from '../base/text/shell-word';
+import { shellWord } from '#base/text/shell-word.ts';
 import { isCommonJsSource, type TestProject } from '../conflicts/copied-test/test-command';
 import { entriesIn, foldersAbove, projectFolders, readSettingsFile } from './project-files';
 

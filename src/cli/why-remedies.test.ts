@@ -2,9 +2,9 @@
 // The cause, remedy and price of runs in which Why? once claimed too much, or too little.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
-import { create } from '../lab/node-lab';
-import { parseScript, runScript } from '../lab/scripts/script';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
 import { explain } from './why';
 
 const read = (name: string) => readFileSync(fixturePath('why', `${name}.json`), 'utf8');

@@ -1,6 +1,6 @@
 // What `lab` says of runs that it once described wrongly, incompletely or at too great a length.
 import { afterEach, expect, test, vi } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { subcommand } from './testing/subcommand';
 
 const run = subcommand('lab');

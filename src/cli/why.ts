@@ -1,19 +1,20 @@
 // `lab --why`: the answer for each named request or key, with its experiments.
-import { findRemedies } from '../analysis/remedies/find-remedies';
+
+import type { RequestId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { findRemedies } from '#simulator/analysis/remedies/find-remedies.ts';
 import {
   type Experiment,
   type Findings,
   findingsText,
   sentence,
   unhelpfulRemedies,
-} from '../analysis/remedies/findings';
-import { questionOf } from '../analysis/remedies/question';
-import type { RequestId } from '../base/ids';
-import { LabError } from '../base/lab-error';
-import type { ObservableLab } from '../lab/api/lab-api';
-import type { Answer } from '../trace/why/answer';
-import { whyKey, whyRequest } from '../trace/why/why';
-import { answerLines, answerText } from '../trace/why/why-text';
+} from '#simulator/analysis/remedies/findings.ts';
+import { questionOf } from '#simulator/analysis/remedies/question.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Answer } from '#simulator/trace/why/answer.ts';
+import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines, answerText } from '#simulator/trace/why/why-text.ts';
 
 interface Explanation {
   readonly text: string;

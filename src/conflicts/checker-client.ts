@@ -1,5 +1,5 @@
 // Runs the merge checker in a worker, so that the page stays responsive and can cancel it.
-import { connectWorker, type WorkerClient } from '../lab/workers/worker-rpc';
+import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { MergeCheckInput } from './checker/check-input';
 import type { ListedVerdict } from './checker/conflict-list';
 import type { ListInput } from './checker/judge-list';

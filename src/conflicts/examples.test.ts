@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { OptionalJson } from '../protocol/versions/three-way';
-import { compileCustomMerge } from '../sandbox/calls/merge-function';
+import { compileCustomMerge } from '#simulator/sandbox/calls/merge-function.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
 import type { Conflict } from './model/field';
 import { mergeInOrder, threeWayMerge } from './model/merge-order';

@@ -1,6 +1,6 @@
 // Runs and checks merge functions off the main thread, so that a slow one cannot freeze the page.
 
-import { serveWorker } from '../lab/workers/worker-rpc';
+import { serveWorker } from '#simulator/lab/workers/worker-rpc.ts';
 import { runDebugCall } from './calls/debug-run';
 import type { MergeCheckInput } from './checker/check-input';
 import { runMergeCheck } from './checker/check-merge';

@@ -1,7 +1,7 @@
 // For each kind of data, a correct merge passes and the same merge with one subtle bug does not.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { runMergeCheck } from './checker/check-merge';
 import { type ConflictExample, EXAMPLES } from './examples';
 import { resolveModel } from './model/resolve-model';

@@ -1,7 +1,7 @@
 // Generates a merge function for a data model from one small helper per field type.
 
-import { isDate } from '../base/text/date-text';
-import type { OptionalJson } from '../protocol/versions/three-way';
+import { isDate } from '#base/text/date-text.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { hlcFields, isHlc } from './model/clock';
 import { type Conflict, clockPath, entriesOf, type Field, fieldAt, isArray, keyFields } from './model/field';
 import type { ModelSpec, RemovalPolicy } from './model/model-spec';

@@ -1,8 +1,8 @@
 // Runs previews in a worker, one at a time. While one runs, only the newest request is kept.
 
-import { thrownMessage } from '../base/lab-error';
-import { realClock } from '../cluster/wall-clock';
-import type { WorkerClient } from '../lab/workers/worker-rpc';
+import { thrownMessage } from '#base/lab-error.ts';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { DebugRun } from './calls/debug-run';
 import type { MergeCheckInput } from './checker/check-input';
 import { startMergeWorker } from './checker-client';

@@ -1,10 +1,16 @@
 // Collects the files that a source's relative imports and path aliases reach in the user's project folder. It follows no
 // package: `ringside-lab debug` runs code that needs those.
-import { getOrInsert } from '../base/collections';
-import { runSteps } from '../base/maybe-promise';
-import { MERGE_CODE_LIMITS } from '../protocol/versions/merge-function-source';
-import { parseFile, specifiersOf } from '../sandbox/modules/parse-source';
-import { type Importer, isRelative, joinPath, missingPath, resolveImport } from '../sandbox/modules/resolve-import';
+import { getOrInsert } from '#base/collections.ts';
+import { runSteps } from '#base/maybe-promise.ts';
+import { parseFile, specifiersOf } from '#simulator/sandbox/modules/parse-source.ts';
+import {
+  type Importer,
+  isRelative,
+  joinPath,
+  missingPath,
+  resolveImport,
+} from '#simulator/sandbox/modules/resolve-import.ts';
+import { MERGE_CODE_LIMITS } from '#store/protocol/versions/merge-function-source.ts';
 import { isOwnFile } from './ignored-import';
 
 /** Its paths start at the folder, as in `./src/sync.ts`. */

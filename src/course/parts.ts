@@ -1,7 +1,7 @@
 // The names of the page's parts. Lessons hide and highlight them, exercises list those that they need, and views ask
 // whether they show. Lesson and exercise files contain these names, so never rename one.
 
-import type { Stage } from '../base/view-names';
+import type { Stage } from '#base/view-names.ts';
 
 /** The parts of a lesson's diagram, by view. A view reads the name, or has it in a `data-part` attribute. */
 export const DIAGRAM_PARTS = {

@@ -1,15 +1,15 @@
 // Entry point of `ringside-lab`: the in-process lab of node-lab.ts, with statically typed settings.
-import type { ErrorCode } from '../base/error-code';
-import { LabError as InternalError } from '../base/lab-error';
-import type { CreateOptions, Lab } from '../lab/api/lab-api';
-import { create as createLab } from '../lab/node-lab';
-import type { SettingsInput } from '../protocol/settings';
+import type { ErrorCode } from '#base/error-code.ts';
+import { LabError as InternalError } from '#base/lab-error.ts';
+import type { CreateOptions, Lab } from '#simulator/lab/api/lab-api.ts';
+import { create as createLab } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
-export { type CompareOptions, compare } from '../analysis/comparison/compare';
-export type { ComparisonReport, DesignReport } from '../analysis/comparison/report';
-export type { ErrorCode } from '../base/error-code';
-export type { NodeId } from '../base/ids';
-export type { Reason } from '../base/reasons';
+export type { ErrorCode } from '#base/error-code.ts';
+export type { NodeId } from '#base/ids.ts';
+export type { Reason } from '#base/reasons.ts';
+export { type CompareOptions, compare } from '#simulator/analysis/comparison/compare.ts';
+export type { ComparisonReport, DesignReport } from '#simulator/analysis/comparison/report.ts';
 export type {
   AddNodeOptions,
   ClientPutOptions,
@@ -23,16 +23,16 @@ export type {
   OperationResult,
   PlainValue,
   PutOptions,
-} from '../lab/api/lab-api';
-export type { LoadOptions } from '../lab/api/load-options';
-export { THREE_REGIONS, TWO_REGIONS } from '../lab/settings/region-presets';
-export type { QuorumLevel } from '../protocol/quorum-levels';
-export type { Settings, SettingsInput } from '../protocol/settings';
-export type { Json } from '../protocol/value';
-export type { MergeFunction } from '../protocol/versions/merge-function-source';
-export type { LabEvent } from '../trace/events/event';
-export type { LoadFigures, LoadResult } from '../trace/projections/load-metrics';
-export type { TrafficCounts, TrafficTotals } from '../trace/views/traffic-views';
+} from '#simulator/lab/api/lab-api.ts';
+export type { LoadOptions } from '#simulator/lab/api/load-options.ts';
+export { THREE_REGIONS, TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+export type { LabEvent } from '#simulator/trace/events/event.ts';
+export type { LoadFigures, LoadResult } from '#simulator/trace/projections/load-metrics.ts';
+export type { TrafficCounts, TrafficTotals } from '#simulator/trace/views/traffic-views.ts';
+export type { QuorumLevel } from '#store/protocol/quorum-levels.ts';
+export type { Settings, SettingsInput } from '#store/protocol/settings.ts';
+export type { Json } from '#store/protocol/value.ts';
+export type { MergeFunction } from '#store/protocol/versions/merge-function-source.ts';
 
 /** The error class. Ringside's own errors have an `ErrorCode`; your programs may use any string as the code. */
 export interface LabError extends Error {

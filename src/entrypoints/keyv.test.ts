@@ -2,9 +2,9 @@
 import Keyv from 'keyv';
 import Keyv5 from 'keyv5';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { realClock } from '../cluster/wall-clock';
-import type { Lab } from '../lab/api/lab-api';
-import { create } from '../lab/node-lab';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { RingsideStore } from './keyv';
 
 let lab: Lab;

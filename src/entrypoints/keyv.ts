@@ -1,9 +1,9 @@
 // `ringside-lab/keyv`: a storage adapter for Keyv 5 and 6, so that an application runs against a cluster unchanged.
-import { LabError } from '../base/lab-error';
-import { MAX_TRACED_KEYS_AT_START } from '../base/trace-limits';
-import { realClock } from '../cluster/wall-clock';
-import type { Lab, LabClient, OperationResult } from '../lab/api/lab-api';
-import { warnOnSetupOptions } from '../lab/warnings/warnings';
+import { LabError } from '#base/lab-error.ts';
+import { MAX_TRACED_KEYS_AT_START } from '#base/trace-limits.ts';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { Lab, LabClient, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { warnOnSetupOptions } from '#simulator/lab/warnings/warnings.ts';
 
 export interface RingsideStoreOptions {
   /** The client name used for requests. Default `app`. */

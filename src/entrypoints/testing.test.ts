@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Lab } from '../lab/api/lab-api';
-import { replay } from '../lab/node-lab';
-import { decodeRunLink } from '../lab/runs/run-link';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { withCluster } from './testing';
 
 it('withCluster runs the requested number of seeds and closes each cluster', async () => {

@@ -1,19 +1,19 @@
 // Entry point of `ringside-lab/testing`: gives each test its own cluster, in any test runner. A failure reports the
 // seed, the commands with their responses, and a replay link.
 
-import { LabError, tryIgnoringLabError } from '../base/lab-error';
+import { LabError, tryIgnoringLabError } from '#base/lab-error.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { commandLines } from '#simulator/lab/runs/command-lines.ts';
+import { DEFAULT_PAGE, describeFailedAssertion } from '#simulator/lab/runs/failed-assertion.ts';
+import { captureRun, type Run, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { warnInConsole } from '#simulator/lab/warnings/console.ts';
+import { warnOnSetupOptions } from '#simulator/lab/warnings/warnings.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import type { MergeCheckInput, NamedSidesInput } from '../conflicts/checker/check-input';
 import { type MergeCheckOptions, runMergeCheck } from '../conflicts/checker/check-merge';
 import type { MergeReport } from '../conflicts/checker/report';
-import type { Lab } from '../lab/api/lab-api';
-import { create } from '../lab/node-lab';
-import { commandLines } from '../lab/runs/command-lines';
-import { DEFAULT_PAGE, describeFailedAssertion } from '../lab/runs/failed-assertion';
-import { captureRun, type Run, serialiseRun } from '../lab/runs/run-file';
-import { encodeRunLink } from '../lab/runs/run-link';
-import { warnInConsole } from '../lab/warnings/console';
-import { warnOnSetupOptions } from '../lab/warnings/warnings';
-import type { SettingsInput } from '../protocol/settings';
 
 export type { MergeCheckInput, MergeCheckOptions, MergeReport };
 

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Json } from '#store/protocol/value.ts';
 import { runModuleCall } from '../conflicts/calls/module-run';
 import { checkOwnConflict } from '../conflicts/checker/own-check';
 import { draftExpected } from '../conflicts/copied-test/draft';
@@ -16,7 +17,6 @@ import { isArray, isObject } from '../conflicts/model/field';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { asTagged, literalText, tagDates, taggedDate, toPlain, UNDEFINED } from '../conflicts/model/tagged';
 import { findDifferences } from '../conflicts/values/differences';
-import type { Json } from '../protocol/value';
 
 const SEED = 1;
 const CASE_COUNT = 200;

@@ -1,13 +1,13 @@
 // What the debugger claims about metadata, unresolved conflicts, text, tuples, time zones and calls that were not made.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { readConflictExport } from '#simulator/interop/data/database-export.ts';
 import { parseMergeCheck } from '../conflicts/checker/check-input';
 import { runOwnCheck } from '../conflicts/checker/check-merge';
 import { ownReportText } from '../conflicts/checker/report';
 import { draftExpected } from '../conflicts/copied-test/draft';
 import { findJsonStrings } from '../conflicts/model/json-strings';
-import { readConflictExport } from '../interop/data/database-export';
 
 const call = 'merge(base, local, remote)';
 

@@ -2,12 +2,12 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
 import { runDebugCall } from '../conflicts/calls/debug-run';
 import { runMergeCheck } from '../conflicts/checker/check-merge';
 import { checkOwnConflict } from '../conflicts/checker/own-check';
 import { IGNORED_IMPORT } from '../conflicts/ignored-import';
-import { create, replay } from '../lab/node-lab';
 
 const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/one-loader', `${name}.json`), 'utf8'));
 

@@ -1,14 +1,14 @@
 // Draws a data model, a conflict and a function from right and wrong merges of every type. The headline, the list and
 // `--own` must never be green on a wrong result, nor red on a right one. The merges here do not use the checker's rules.
 import { expect, it } from 'vitest';
-import { pick, type RandomStream, randomStream } from '../base/random';
-import { sweep } from '../base/testing/sweep';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { runDebugCall } from '../conflicts/calls/debug-run';
 import { runOwnCheck } from '../conflicts/checker/check-merge';
 import { judgeList } from '../conflicts/checker/judge-list';
 import { checkOwnConflict } from '../conflicts/checker/own-check';
 import type { FieldSpec, FieldType, ModelSpec } from '../conflicts/model/model-spec';
-import type { Json } from '../protocol/value';
 
 /** One field of a conflict. `fields` has its declarations, by their paths below it. */
 interface Drawn {

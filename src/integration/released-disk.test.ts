@@ -1,8 +1,8 @@
 // Tests that a disk exported by a release (commit ca1b459, record format 2) opens with all its data.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../base/testing/fixtures';
-import { create } from '../lab/node-lab';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const DISK = fixturePath('released/ca1b459-n1.zip');
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { create } from '../lab/node-lab';
-import type { SettingsInput } from '../protocol/settings';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { parseTranscript, playTranscript, transcriptText } from './testing/transcript';
 
 const FOLDER = join(import.meta.dirname, 'transcripts');

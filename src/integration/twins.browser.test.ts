@@ -2,12 +2,12 @@
 // and after healing every replica must have every acknowledged write.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../base/testing/sweep';
-import { checkRun, failedVerdicts } from '../checks/check-registry';
-import type { ExecutorName } from '../lab/api/lab-api';
-import { openWorkerConductor } from '../lab/conductor-client/worker-conductor';
-import { RingLab } from '../lab/facade/ring-lab';
-import { type SettingsInput, settingsFrom } from '../protocol/settings';
+import { sweep } from '#base/testing/sweep.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
+import { openWorkerConductor } from '#simulator/lab/conductor-client/worker-conductor.ts';
+import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { injectMessageFaults } from './testing/message-faults';
 import { manyCallers, threePrograms } from './testing/programs';
 import { PRESETS, playRandomHistory } from './testing/random-history';

@@ -1,5 +1,5 @@
 // DOM helpers. All text is set through `textContent`, so it is never parsed as markup.
-import { assert } from '../base/assert';
+import { assert } from '#base/assert.ts';
 
 export function requireElement<Type extends HTMLElement = HTMLElement>(id: string): Type {
   const found = document.querySelector<Type>(`#${id}`);

@@ -1,8 +1,9 @@
 // Shows the teacher's lesson step and its poll.
+
+import { answerLetter } from '#course/lessons/lesson-text.ts';
 import { choiceIn } from '../classroom/wire/ballot';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Activity, Poll } from '../classroom/wire/schemas';
-import { answerLetter } from '../course/lessons/lesson-text';
 import { createButton, newElement, requireElement, setChildren, setText } from './dom';
 
 interface LessonViewProps {

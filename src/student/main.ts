@@ -1,5 +1,5 @@
 // The student page of a live class. It runs no cluster and uses no framework, so it loads quickly in a large class.
-import { thrownMessage } from '../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { type CartOperation, type Credentials, StudentClient } from '../classroom/client/student-client';
 import { MAX_ITEM_LENGTH, MAX_NAME_LENGTH } from '../classroom/wire/limits';
 import { REJECTIONS } from '../classroom/wire/rejections';

@@ -1,6 +1,6 @@
 // The page's entry point. It is small so that the cluster can start while the preloaded UI bundle is still downloading
 // (see scripts/build/vite/chunks.ts). It may run before the document is fully parsed.
-import { preloadConductorWorker } from '../lab/conductor-client/preload-conductor';
+import { preloadConductorWorker } from '#simulator/lab/conductor-client/preload-conductor.ts';
 import { IS_EMBED } from './browser/embedding';
 import './theme.css';
 

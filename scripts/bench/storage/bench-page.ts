@@ -2,9 +2,9 @@
 // disk.
 
 import { BrowserLevel } from 'browser-level';
-import { realClock } from '../../../src/cluster/wall-clock';
-import { type Engine, openEngine } from '../../../src/storage/engine/engine';
-import { indexedDbDisk } from '../../../src/storage/indexeddb/indexeddb-disk';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import { type Engine, openEngine } from '#store/storage/engine/engine.ts';
+import { indexedDbDisk } from '#store/storage/indexeddb/indexeddb-disk.ts';
 
 interface Measured {
   readonly name: string;

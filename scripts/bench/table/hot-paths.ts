@@ -4,12 +4,12 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { IMT } from '@zk-kit/imt';
 import HashRing from 'hashring';
 import { compare as compareTheirs } from 'vectorclock';
-import { hexOf, utf8 } from '../../../src/base/bytes';
-import { MerkleIndex } from '../../../src/protocol/repair/merkle-index';
-import { rangesOf } from '../../../src/protocol/ring/ranges';
-import { createRing, tokenOf } from '../../../src/protocol/ring/ring';
-import { settingsFrom } from '../../../src/protocol/settings';
-import { type Clock, compareClocks } from '../../../src/protocol/versions/clock';
+import { hexOf, utf8 } from '#base/bytes.ts';
+import { MerkleIndex } from '#store/protocol/repair/merkle-index.ts';
+import { rangesOf } from '#store/protocol/ring/ranges.ts';
+import { createRing, tokenOf } from '#store/protocol/ring/ring.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
+import { type Clock, compareClocks } from '#store/protocol/versions/clock.ts';
 import { cpuSeconds, median } from '../variants';
 
 export interface HotPath {

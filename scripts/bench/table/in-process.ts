@@ -1,13 +1,13 @@
 // The benchmark rows measured in Node, bundled like the page. Prints each series as a JSON line.
-import { assert } from '../../../src/base/assert';
-import { addTime } from '../../../src/base/ids';
-import { expectSync } from '../../../src/base/maybe-promise';
-import { ClusterRun } from '../../../src/cluster/conductor/run/cluster-run';
-import { newClusterOptions } from '../../../src/cluster/conductor/run/cluster-state';
-import { InProcessExecutor } from '../../../src/cluster/executors/in-process-executor';
-import { create } from '../../../src/lab/node-lab';
-import { prepareBoot } from '../../../src/protocol/boot';
-import { settingsFrom } from '../../../src/protocol/settings';
+import { assert } from '#base/assert.ts';
+import { addTime } from '#base/ids.ts';
+import { expectSync } from '#base/maybe-promise.ts';
+import { ClusterRun } from '#simulator/cluster/conductor/run/cluster-run.ts';
+import { newClusterOptions } from '#simulator/cluster/conductor/run/cluster-state.ts';
+import { InProcessExecutor } from '#simulator/cluster/executors/in-process-executor.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { prepareBoot } from '#store/protocol/boot.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { cpuSeconds } from '../variants';
 import {
   benchClockComparison,

@@ -1,6 +1,6 @@
 // Measures request throughput in Node and prints the series as a JSON line. Runs in its own process so that other
 // benchmarks cannot slow it down.
-import { create } from '../../../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { cpuSeconds } from '../variants';
 import type { Point, Series } from './series';
 

@@ -1,6 +1,6 @@
 // Measures the built page's throughput (in wall-clock time) and frame rate under load.
 import type { Page } from 'playwright';
-import type { ExecutorName } from '../../../src/lab/api/lab-api';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
 import type { Series } from './series';
 
 /** The rates per second that the browser reaches without any Ringside code. */

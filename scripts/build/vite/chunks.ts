@@ -10,11 +10,11 @@ export const moduleId = (path: string): string =>
 
 /** Needed for the first render. Each becomes one chunk with its dependencies: many small requests cost more than their bytes. */
 export const STARTUP = ['src/ui/main.ts', 'src/ui/state/main-lab.ts', 'src/ui/app/mount.tsx'].map(moduleId);
-const CONDUCTOR_WORKER = moduleId('src/lab/conductor-client/conductor.worker.ts');
-const CONDUCTOR = moduleId('src/lab/conductor-client/open-in-worker.ts');
-const NODE_WORKER = moduleId('src/cluster/node/node.worker.ts');
+const CONDUCTOR_WORKER = moduleId('src/simulator/lab/conductor-client/conductor.worker.ts');
+const CONDUCTOR = moduleId('src/simulator/lab/conductor-client/open-in-worker.ts');
+const NODE_WORKER = moduleId('src/simulator/cluster/node/node.worker.ts');
 const CLUSTER_WORKERS = [CONDUCTOR_WORKER, NODE_WORKER];
-const GUARANTEES_WORKER = moduleId('src/lab/guarantees/guarantees.worker.ts');
+const GUARANTEES_WORKER = moduleId('src/simulator/lab/guarantees/guarantees.worker.ts');
 /** Without hints, the workers would discover these one round trip after another. */
 export const WORKER_STARTUP = [...CLUSTER_WORKERS, CONDUCTOR];
 /** Fetched on first use. */

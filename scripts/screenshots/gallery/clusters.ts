@@ -1,8 +1,8 @@
 // The cluster scenarios for the screenshot gallery, set up through user-level actions. The clock advances only on
 // demand, so they are reproducible.
 import type { Page } from 'playwright';
-import type { Lab } from '../../../src/lab/api/lab-api';
-import type { SettingsInput } from '../../../src/protocol/settings';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 const KEY = 'cart:alice';
 

@@ -1,6 +1,6 @@
 // The combinations of viewport size, theme and panel to capture for each cluster.
 
-import { STAGES } from '../../../src/base/view-names';
+import { STAGES } from '#base/view-names.ts';
 import type { CLUSTERS } from './clusters';
 
 export const SIZES = {

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright';
-import { create } from '../../../src/lab/node-lab';
-import { captureRun } from '../../../src/lab/runs/run-file';
-import { encodeRunLink } from '../../../src/lab/runs/run-link';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { root } from '../../install.mjs';
 
 const VIEWPORT = { width: 1366, height: 650 };

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { readConflictExport } from '#simulator/interop/data/database-export.ts';
 import { openDatabase } from '../../../src/cli/couchdb-client';
 import { scanDatabase } from '../../../src/cli/couchdb-scan';
 import { bundleModule } from '../../../src/cli/testing/bundle-module';
@@ -13,7 +14,6 @@ import { parseMergeCheck } from '../../../src/conflicts/checker/check-input';
 import { runOwnCheck } from '../../../src/conflicts/checker/check-merge';
 import { judgeList } from '../../../src/conflicts/checker/judge-list';
 import { propertyOf } from '../../../src/conflicts/model/field';
-import { readConflictExport } from '../../../src/interop/data/database-export';
 import { type CouchDb, hasCouchDb, LOGIN, startCouchDb } from './couchdb-server';
 import { BUG, FIX, type List, moduleOf } from './guide';
 

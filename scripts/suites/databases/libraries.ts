@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
-import { textDigest } from '../../../src/base/sha256';
+import { textDigest } from '#base/sha256.ts';
 import { CACHE } from './couchdb-server';
 
 const MANIFESTS = join(import.meta.dirname, 'libraries');

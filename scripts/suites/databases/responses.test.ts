@@ -1,10 +1,10 @@
 // The debugger's verdicts on responses that were recorded from CouchDB 3.3 and PouchDB 9. It needs no database.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { thrownMessage } from '../../../src/base/lab-error';
-import { fixturePath } from '../../../src/base/testing/fixtures';
+import { thrownMessage } from '#base/lab-error.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { obstacleOf, readConflictExport } from '#simulator/interop/data/database-export.ts';
 import { runOwnCheck } from '../../../src/conflicts/checker/check-merge';
-import { obstacleOf, readConflictExport } from '../../../src/interop/data/database-export';
 import { BUG, CALL, FIX, moduleOf } from './guide';
 
 const textOf = (name: string) => readFileSync(fixturePath('couchdb', name), 'utf8');

@@ -1,7 +1,7 @@
 // The seeded fault schedule of a soak test. An episode injects one fault and later undoes it. No fault destroys stored
 // data, so every guarantee must hold.
-import { pick, type RandomStream, randomStream } from '../../../src/base/random';
-import type { Lab } from '../../../src/lab/api/lab-api';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 type Call = 'kill' | 'start' | 'pauseNode' | 'resumeNode' | 'cut' | 'heal' | 'partition' | 'setLink' | 'setDisk';
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { create } from '../../../src/lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { stopLoadAndPause } from './in-page';
 
 it('stops the load without waiting for a cluster that is never idle', async () => {

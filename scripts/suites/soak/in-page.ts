@@ -1,8 +1,8 @@
 // The in-page part of the soak test. These functions are serialised, so they must not capture outer variables.
-import type { ObservableLab } from '../../../src/lab/api/lab-api';
-import type { LoadOptions } from '../../../src/lab/api/load-options';
-import type { SettingsInput } from '../../../src/protocol/settings';
-import type { LabEvent } from '../../../src/trace/events/event';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { LoadOptions } from '#simulator/lab/api/load-options.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import type { Step } from './faults';
 
 declare global {

@@ -1,8 +1,8 @@
 // Runs one soak test: applies full load under continuous faults, then checks memory growth and the guarantees.
 import type { Page } from 'playwright';
-import { evaluateGuarantees } from '../../../src/checks/guarantee-status';
-import { affectsGuarantees } from '../../../src/checks/relevant-events';
-import type { LabEvent } from '../../../src/trace/events/event';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { FaultSchedule, type Step } from './faults';
 import { createHeapSampler, type HeapSampler } from './heaps';
 import {

@@ -1,7 +1,7 @@
 // `npm run soak`: runs many workers in a real browser under full load and faults for 30 minutes. Fails on memory
 // growth, a hang or a violated guarantee. A run that is too short to judge the memory is inconclusive.
 import { parseArgs } from 'node:util';
-import { thrownMessage } from '../../../src/base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { withProfile, withSite } from '../../browsers/automation.mjs';
 import { dist, ensureBuild } from '../../build.mjs';
 import { Soak, type SoakPlan } from './run';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { evaluateGuarantees } from '../../../src/checks/guarantee-status';
-import { create } from '../../../src/lab/node-lab';
-import type { LabEvent } from '../../../src/trace/events/event';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { guaranteeFailures } from './verdict';
 
 const failuresIn = (events: readonly LabEvent[]) => guaranteeFailures(events, evaluateGuarantees(events));

@@ -1,8 +1,8 @@
 // Decides whether the guarantees held in a soak test.
-import { failedVerdicts, requiredVerdicts } from '../../../src/checks/check-registry';
-import { GUARANTEE_CHECKS, type GuaranteeState } from '../../../src/checks/guarantee-status';
-import { runFromTrace } from '../../../src/checks/trace-model/run';
-import type { LabEvent } from '../../../src/trace/events/event';
+import { failedVerdicts, requiredVerdicts } from '#simulator/checks/check-registry.ts';
+import { GUARANTEE_CHECKS, type GuaranteeState } from '#simulator/checks/guarantee-status.ts';
+import { runFromTrace } from '#simulator/checks/trace-model/run.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 
 /** These are not violations. But a soak test destroys no data and waits for repair, so it must reach a verdict. */
 const UNEXPECTED_STATES: readonly GuaranteeState['state'][] = ['lost', 'not-yet', 'undecided', 'not-checked'];

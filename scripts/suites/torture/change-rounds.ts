@@ -4,7 +4,7 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { type RandomStream, randomStream } from '../../../src/base/random';
+import { type RandomStream, randomStream } from '#base/random.ts';
 import type { BrowserKind } from '../../browsers/plain-browser.mjs';
 import { BrowserSession, type Harness } from './harness';
 import { BEFORE, CHANGES, type ChangeName, type ClusterSnapshot } from './page/lab-changes';

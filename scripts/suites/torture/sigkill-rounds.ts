@@ -4,8 +4,8 @@
 
 import { appendFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type RandomStream, randomStream } from '../../../src/base/random';
-import { KillChecker } from '../../../src/storage/indexeddb/testing/kill-checker';
+import { type RandomStream, randomStream } from '#base/random.ts';
+import { KillChecker } from '#store/storage/indexeddb/testing/kill-checker.ts';
 import { detectStorageBackend } from '../../browsers/browser-kinds.mjs';
 import type { BrowserKind } from '../../browsers/plain-browser.mjs';
 import type { Harness } from './harness';

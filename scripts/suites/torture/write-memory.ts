@@ -2,10 +2,10 @@
 // comes from the engine.
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { utf8 } from '../../../src/base/bytes';
-import { randomStream } from '../../../src/base/random';
-import { memoryDisk } from '../../../src/storage/disk/memory-disk';
-import { openEngine } from '../../../src/storage/engine/engine';
+import { utf8 } from '#base/bytes.ts';
+import { randomStream } from '#base/random.ts';
+import { memoryDisk } from '#store/storage/disk/memory-disk.ts';
+import { openEngine } from '#store/storage/engine/engine.ts';
 
 const KEYS = 20_000;
 const VALUE_BYTES = 100;

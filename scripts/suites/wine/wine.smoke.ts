@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { shellWord } from '../../../src/base/text/shell-word';
+import { shellWord } from '#base/text/shell-word.ts';
 import { COMMANDS } from '../commands/table';
 import { windowsCheckout } from './windows-checkout';
 

@@ -1,5 +1,5 @@
 // Executes students' cart requests, a few at a time. A request runs once, even if the server delivers it repeatedly.
-import { thrownMessage } from '../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import type { Participant } from '../wire/events';
 import type { CartRequest, CartResponse } from '../wire/schemas';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { CART_KEY } from '../wire/cart';
 import { MAX_CART_ITEMS, MAX_ITEM_LENGTH, MAX_LISTED_ITEMS, MAX_MESSAGE_BYTES } from '../wire/limits';
 import { responseSchema } from '../wire/schemas';

@@ -1,6 +1,6 @@
 // Executes a student's request as ordinary gets and puts on the cluster. An edit follows the Dynamo shopping cart
 // (DeCandia et al., section 4.4): read, take the union of the siblings, change it, and write with the read's context.
-import type { Lab, OperationResult, PlainValue } from '../../lab/api/lab-api';
+import type { Lab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { CART_KEY, SUGGESTED_ITEMS } from '../wire/cart';
 import { MAX_CART_ITEMS, MAX_ITEM_LENGTH, MAX_LISTED_ITEMS } from '../wire/limits';
 import type { CartRequest, CartResponse } from '../wire/schemas';

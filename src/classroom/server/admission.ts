@@ -1,7 +1,7 @@
 // Authenticates a connection: opens the teacher's room, exchanges a join code for a token, or checks a token. Rooms
 // store only hashes of secrets and tokens.
 import { createHash, randomInt } from 'node:crypto';
-import { assertUnreachable } from '../../base/assert';
+import { assertUnreachable } from '#base/assert.ts';
 import { CODE_ALPHABET, CODE_LENGTH, GUESS_RATE } from '../wire/limits';
 import { RejectedError } from '../wire/rejections';
 import { type Auth, authSchema, type ClassState, nameSchema } from '../wire/schemas';

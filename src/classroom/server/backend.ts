@@ -2,7 +2,7 @@
 import { createClient, ErrorReply } from '@redis/client';
 import { createAdapter } from '@socket.io/redis-streams-adapter';
 import { RateLimiterMemory, RateLimiterRedis } from 'rate-limiter-flexible';
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { GUESS_RATE } from '../wire/limits';
 import { PREFIX, RedisStore, STREAM } from './redis-store';
 import type { NewRoom, RoomStore } from './room-store';

@@ -1,6 +1,6 @@
 // Serves authenticated connections. Checks each event's rate limit, sender role and schema.
 import { RateLimiterMemory } from 'rate-limiter-flexible';
-import { thrownMessage } from '../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import type { Reply } from '../wire/events';
 import { STUDENT_RATE, TEACHER_RATE } from '../wire/limits';
 import { RejectedError, type Rejection } from '../wire/rejections';

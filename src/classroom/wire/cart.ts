@@ -1,5 +1,5 @@
 // The shared cart: its key, the items that students can add without typing, and the node that each student uses.
-import { assert } from '../../base/assert';
+import { assert } from '#base/assert.ts';
 import type { Side } from './schemas';
 
 export const CART_KEY = 'cart:class';

@@ -1,16 +1,16 @@
 // Runs pasted code on the user's own conflict, for the conflict debugger.
-import { LabError } from '../../base/lab-error';
-import { runSteps } from '../../base/maybe-promise';
-import { fixedTimeFor } from '../../sandbox/fixed-time';
-import { parseCall } from '../../sandbox/modules/call-line';
+import { LabError } from '#base/lab-error.ts';
+import { runSteps } from '#base/maybe-promise.ts';
+import { fixedTimeFor } from '#simulator/sandbox/fixed-time.ts';
+import { parseCall } from '#simulator/sandbox/modules/call-line.ts';
 import {
   type Binding,
   type CodeFailure,
   type LoadedModules,
   loadModules,
   NO_FUNCTION,
-} from '../../sandbox/modules/load-modules';
-import { sandbox } from '../../sandbox/sandbox';
+} from '#simulator/sandbox/modules/load-modules.ts';
+import { sandbox } from '#simulator/sandbox/sandbox.ts';
 import type { CallDoubt } from '../checker/call-doubt';
 import { MAX_RESULT_LENGTH, type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
 import { chooseSandboxCall } from '../checker/choose-call';

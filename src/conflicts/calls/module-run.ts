@@ -1,11 +1,11 @@
 // Runs a function of the user's own module on their conflict, outside the sandbox, for `ringside-lab debug`.
 import { parse } from 'acorn';
-import { LabError } from '../../base/lab-error';
-import { runSteps } from '../../base/maybe-promise';
-import { shellWord, withShellNote } from '../../base/text/shell-word';
-import { fixedTimeFor } from '../../sandbox/fixed-time';
-import { parseCall } from '../../sandbox/modules/call-line';
-import { PARSER_OPTIONS } from '../../sandbox/modules/parse-source';
+import { LabError } from '#base/lab-error.ts';
+import { runSteps } from '#base/maybe-promise.ts';
+import { shellWord, withShellNote } from '#base/text/shell-word.ts';
+import { fixedTimeFor } from '#simulator/sandbox/fixed-time.ts';
+import { parseCall } from '#simulator/sandbox/modules/call-line.ts';
+import { PARSER_OPTIONS } from '#simulator/sandbox/modules/parse-source.ts';
 import { requireKnownNames } from '../checker/call-names';
 import { type MergeCheck, parseMergeCheck } from '../checker/check-input';
 import { chooseModuleCall } from '../checker/choose-call';

@@ -1,5 +1,5 @@
 // Groups similar observations into the rows of the behaviour table, losses first.
-import { groupBy } from '../../base/collections';
+import { groupBy } from '#base/collections.ts';
 import { ACTIONS, type ActionKind, isSimilarAction, REMOVALS } from '../model/actions';
 import { locationText } from '../model/diff';
 import { type Field, isPathWithin } from '../model/field';

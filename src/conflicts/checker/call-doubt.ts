@@ -1,10 +1,10 @@
 // Decides whether a guessed call can be trusted with a verdict. It cannot if it does not fit the function, or if another
 // reasonable call gives another result.
-import type { Steps } from '../../base/maybe-promise';
-import { isSideName, parseSignature, roleOf } from '../../base/text/merge-signature';
-import { parameterName } from '../../base/text/parameters';
-import { callFromSignature } from '../../sandbox/modules/call-line';
-import type { RankedFunction } from '../../sandbox/modules/main-function';
+import type { Steps } from '#base/maybe-promise.ts';
+import { parameterName } from '#base/text/parameters.ts';
+import { isSideName, parseSignature, roleOf } from '#simulator/sandbox/merge-signature.ts';
+import { callFromSignature } from '#simulator/sandbox/modules/call-line.ts';
+import type { RankedFunction } from '#simulator/sandbox/modules/main-function.ts';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { type Conflict, isObject, textOf } from '../model/field';
 import { plainConflict, toPlain } from '../model/tagged';

@@ -1,6 +1,6 @@
 // Tells a misspelt name in the user's call from an error in their function.
-import { LabError } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
+import { LabError } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
 import type { MergeResult } from './run-call';
 
 export interface KnownNames {

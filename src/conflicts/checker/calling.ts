@@ -1,9 +1,9 @@
 // Compares a signature with the function's parameters, and a result with the user's data.
 
-import { isSideName, likelySignature, parseSignature, roleOf } from '../../base/text/merge-signature';
-import { parseParameters } from '../../base/text/parameters';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { RankedFunction } from '../../sandbox/modules/main-function';
+import { parseParameters } from '#base/text/parameters.ts';
+import { isSideName, likelySignature, parseSignature, roleOf } from '#simulator/sandbox/merge-signature.ts';
+import type { RankedFunction } from '#simulator/sandbox/modules/main-function.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isArray, isObject, isPresent } from '../model/field';
 
 type Declaration = Pick<RankedFunction, 'parameters' | 'source'>;

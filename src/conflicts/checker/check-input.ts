@@ -1,14 +1,18 @@
 // Validates the input of a merge check, whether it comes from a file, the page or a test.
 
 import { z } from 'zod';
-import { REQUESTED_METADATA, withoutMetadata } from '../../base/couchdb-revision';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { exactObject } from '../../base/text/exact-object';
-import { declaredSignature, parseSignature, withSignature } from '../../base/text/merge-signature';
-import { validate } from '../../base/text/parse-file';
-import type { Json } from '../../protocol/value';
-import { MERGE_CODE_LIMITS, mergeCallSchema, mergeImportsSchema } from '../../protocol/versions/merge-function-source';
-import { encodeValue } from '../../sandbox/value-codec';
+import { REQUESTED_METADATA, withoutMetadata } from '#base/couchdb-revision.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import { validate } from '#base/text/parse-file.ts';
+import { declaredSignature, parseSignature, withSignature } from '#simulator/sandbox/merge-signature.ts';
+import { encodeValue } from '#simulator/sandbox/value-codec.ts';
+import type { Json } from '#store/protocol/value.ts';
+import {
+  MERGE_CODE_LIMITS,
+  mergeCallSchema,
+  mergeImportsSchema,
+} from '#store/protocol/versions/merge-function-source.ts';
 import { type Ancestry, readRevisions } from '../model/ancestry';
 import { type Conflict, isObject } from '../model/field';
 import { sideName } from '../model/intended';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { prepareReplay, replaySync } from '../../lab/runs/replay-sync';
-import { parseRun } from '../../lab/runs/run-file';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { prepareReplay, replaySync } from '#simulator/lab/runs/replay-sync.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import { type MergeCheckInput, parseMergeCheck } from './check-input';
 import { runMergeCheck } from './check-merge';
 

@@ -1,13 +1,13 @@
 // The merge checker's entry point: collects the grounds for a verdict from each source of conflicts, and writes
 // the report.
 
-import { LabError, tryIgnoringLabError } from '../../base/lab-error';
-import { runSteps, type Steps, wait } from '../../base/maybe-promise';
-import { isDate, zoneOf } from '../../base/text/date-text';
-import { serialiseRun } from '../../lab/runs/run-file';
-import { encodeRunLink } from '../../lab/runs/run-link';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { parseCall } from '../../sandbox/modules/call-line';
+import { LabError, tryIgnoringLabError } from '#base/lab-error.ts';
+import { runSteps, type Steps, wait } from '#base/maybe-promise.ts';
+import { isDate, zoneOf } from '#base/text/date-text.ts';
+import { serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { parseCall } from '#simulator/sandbox/modules/call-line.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isDeclared } from '../model/declarations';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';

@@ -1,9 +1,9 @@
 // Chooses the call if the user wrote none. The debugger and the checker both choose here, so that they make the same one.
-import { expectSync, runSteps, type Steps } from '../../base/maybe-promise';
-import { findDefaultCall } from '../../sandbox/modules/default-call';
-import type { LoadedModules } from '../../sandbox/modules/load-modules';
-import { rankFunctions } from '../../sandbox/modules/main-function';
-import type { BatchingSandbox, Sandbox } from '../../sandbox/sandbox';
+import { expectSync, runSteps, type Steps } from '#base/maybe-promise.ts';
+import { findDefaultCall } from '#simulator/sandbox/modules/default-call.ts';
+import type { LoadedModules } from '#simulator/sandbox/modules/load-modules.ts';
+import { rankFunctions } from '#simulator/sandbox/modules/main-function.ts';
+import type { BatchingSandbox, Sandbox } from '#simulator/sandbox/sandbox.ts';
 import { propertyOf } from '../model/field';
 import { type CallDoubt, findDoubt } from './call-doubt';
 import type { MergeCheck } from './check-input';

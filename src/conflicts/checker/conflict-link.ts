@@ -1,6 +1,6 @@
 // A conflict as a `check-merge` file, or as a link that opens that file in the conflict debugger.
-import { stringifyData } from '../../base/text/json-number';
-import { encodeLinkParameter } from '../../lab/runs/run-link';
+import { stringifyData } from '#base/text/json-number.ts';
+import { encodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import type { Conflict } from '../model/field';
 import { UNDEFINED } from '../model/tagged';
 import type { MergeCheck } from './check-input';

@@ -2,8 +2,8 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import type { Json } from '../../protocol/value';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import type { Json } from '#store/protocol/value.ts';
 import type { ModelSpec } from '../model/model-spec';
 import { findOffers, groupVerdicts, type ListedConflict, listSummary } from './conflict-list';
 import { judgeList } from './judge-list';

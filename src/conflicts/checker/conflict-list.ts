@@ -1,6 +1,6 @@
 // The verdicts on many conflicts, such as all those of a database: their groups and their summary.
-import { groupBy } from '../../base/collections';
-import { countOf } from '../../base/text/count-of';
+import { groupBy } from '#base/collections.ts';
+import { countOf } from '#base/text/count-of.ts';
 import { absentPathsText, declarationsText } from '../model/declarations';
 import type { Conflict } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';

@@ -1,6 +1,6 @@
 // What declarations, calls with all siblings and repeated changes do to the verdict, the list, the draft and the test.
 import { expect, it } from 'vitest';
-import type { Json } from '../../protocol/value';
+import type { Json } from '#store/protocol/value.ts';
 import { draftExpected } from '../copied-test/draft';
 import { writeTest } from '../copied-test/test-source';
 import type { Conflict } from '../model/field';

@@ -1,7 +1,7 @@
 // Applies the search's field rules (field-rules.ts) to the user's own conflict. Only the types that the user declared
 // count here, so a guessed type never makes that conflict wrong.
-import { tryIgnoringLabError } from '../../base/lab-error';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { containerSpecAt, inferContainerSpec } from '../model/containers';
 import { modelFor, modelWithin } from '../model/declarations';
 import { entryLocation, locationText, withIdLabels } from '../model/diff';

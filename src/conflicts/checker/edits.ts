@@ -1,9 +1,9 @@
 // Applies one random edit that the data model allows.
-import { getOrInsert } from '../../base/collections';
-import { pick, type RandomStream, randomStream } from '../../base/random';
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { getOrInsert } from '#base/collections.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isHlc, isTimestampValue, isWallTime } from '../model/clock';
 import { hasTombstone, isTombstoneOf, tombstoneIdOf } from '../model/designs';
 import {

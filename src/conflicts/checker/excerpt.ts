@@ -1,6 +1,6 @@
 // Cuts the long collections of a value down to a few items, because the cost of a merge grows with its size while most
 // bugs need only a few items.
-import type { Json } from '../../protocol/value';
+import type { Json } from '#store/protocol/value.ts';
 import { hasEntries } from '../model/diff';
 import { entriesOf, entryField, type Field, fromEntries, isCollection } from '../model/field';
 

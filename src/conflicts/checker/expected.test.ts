@@ -3,7 +3,7 @@
 // biome-ignore-all lint/style/noRestrictedGlobals: tests that the clock stands still
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { readLiteral } from '../values/read-literal';
 import { type MergeCheckOptions, runMergeCheck } from './check-merge';
 

@@ -1,11 +1,11 @@
 // Compares a result with the one that the user approved, and says which differences it tolerated.
 
-import { METADATA, withoutMetadata } from '../../base/couchdb-revision';
-import { countOf } from '../../base/text/count-of';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { fixedTimeFor } from '../../sandbox/fixed-time';
+import { METADATA, withoutMetadata } from '#base/couchdb-revision.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { fixedTimeFor } from '#simulator/sandbox/fixed-time.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { hasMetadata } from '../model/ancestry';
 import { locationText, sortArrays } from '../model/diff';
 import { type Conflict, distinct, ROOT, textOf } from '../model/field';

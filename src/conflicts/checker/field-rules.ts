@@ -1,6 +1,6 @@
 // Checks one merge result against what each field's type requires.
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { hasTombstone, tombstoneIdOf } from '../model/designs';
 import { type Change, diff, hasEntries, inSameOrder, isEquivalent, locationText, valueText } from '../model/diff';
 import {

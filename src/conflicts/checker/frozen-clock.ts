@@ -1,7 +1,7 @@
 // Stops the clock while a function runs outside the sandbox, so that all calls of one judgement see one time.
 // biome-ignore-all lint/style/noRestrictedGlobals: replaces the clock and does not read it
 
-import { LOCAL_TIME } from '../../sandbox/built-ins/date-script';
+import { LOCAL_TIME } from '#simulator/sandbox/built-ins/date-script.ts';
 
 export interface FrozenClock {
   /** The first time without a zone that any code has parsed. */

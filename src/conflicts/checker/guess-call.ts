@@ -1,11 +1,11 @@
 // Proposes a call for each function of a file, by trying a few on the user's conflict.
-import { tryIgnoringLabError } from '../../base/lab-error';
-import type { Steps } from '../../base/maybe-promise';
-import { tryParseJson } from '../../base/text/json-text';
-import { likelySignature, parseSignature, roleOf, SIGNATURES, WITH_DATES } from '../../base/text/merge-signature';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { callFromSignature, parseCall, withProperty } from '../../sandbox/modules/call-line';
-import type { RankedFunction } from '../../sandbox/modules/main-function';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import type { Steps } from '#base/maybe-promise.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { likelySignature, parseSignature, roleOf, SIGNATURES, WITH_DATES } from '#simulator/sandbox/merge-signature.ts';
+import { callFromSignature, parseCall, withProperty } from '#simulator/sandbox/modules/call-line.ts';
+import type { RankedFunction } from '#simulator/sandbox/modules/main-function.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { editedPlaces } from '../model/edit-outcomes';
 import { type Conflict, isArray, isObject, textOf } from '../model/field';
 import { mapConflict } from '../model/json-strings';

@@ -1,8 +1,8 @@
 // A history is a series of conflicts: clients edit one base concurrently, and the merge result is the next base.
 
-import type { Steps } from '../../base/maybe-promise';
-import { pick, type RandomStream, randomStream } from '../../base/random';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Steps } from '#base/maybe-promise.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isPresent, textOf } from '../model/field';
 import type { Coverage } from './coverage';
 import { CLIENTS, type EditMix, editValue } from './edits';

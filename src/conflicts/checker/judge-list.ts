@@ -1,5 +1,5 @@
 // Judges each conflict of a list as the debugger judges one.
-import { LabError } from '../../base/lab-error';
+import { LabError } from '#base/lab-error.ts';
 import { isTooLarge, type MergeCheck, type MergeCheckInput, parseMergeCheck, sizeOf } from './check-input';
 import { judgeOwnConflict, loadCheck, type MergeCheckOptions } from './check-merge';
 import { type ListedConflict, type ListedVerdict, rankOfKind } from './conflict-list';

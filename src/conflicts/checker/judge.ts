@@ -1,8 +1,8 @@
 // Judges one merge against the data model, whether its conflict comes from the user, the behaviour table or the random
 // search. What became of each edit needs no model (edit-outcomes.ts), and verdict.ts ranks what was found.
 
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { Resolution } from '../../sandbox/calls/calling-conventions';
+import type { Resolution } from '#simulator/sandbox/calls/calling-conventions.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { diff, locationText } from '../model/diff';
 import { rootSite } from '../model/edited-place';
 import {

@@ -1,6 +1,6 @@
 // The edited places of a conflict, each with what the user's declarations say about its result. The headline, the list,
 // the table and the draft of a test all read these.
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { withoutExtraFields } from '../model/declarations';
 import { editedPlaces } from '../model/edit-outcomes';
 import { type EditedPlace, parseId, type Ruling, rootSite, type SiblingEdit, valueAt } from '../model/edited-place';

@@ -1,6 +1,6 @@
 // Checks a merge function on one conflict: judges each merge, and adds the user's invariant and the algebraic laws.
-import { type Steps, wait } from '../../base/maybe-promise';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { type Steps, wait } from '#base/maybe-promise.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Change, diff, locationText, valueText } from '../model/diff';
 import { type Conflict, type Field, isPathWithin, isPresent, mapInnerFields, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';

@@ -1,5 +1,5 @@
 // Reduces the check of one conflict to what a list needs: what went wrong, and where.
-import { groupBy } from '../../base/collections';
+import { groupBy } from '#base/collections.ts';
 import { ancestryText, mergedBeforeText } from '../model/ancestry';
 import { isTimestampValue, isWallTime } from '../model/clock';
 import { withIdLabels } from '../model/diff';

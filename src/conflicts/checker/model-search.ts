@@ -1,8 +1,8 @@
 // Runs the random search under each plausible data model. It finds a violation under all of them, a model under which
 // the function passes, or a question for the user.
 
-import { tryIgnoringLabError } from '../../base/lab-error';
-import type { Steps } from '../../base/maybe-promise';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import type { Steps } from '#base/maybe-promise.ts';
 import { locationText } from '../model/diff';
 import { allFields, type Field, isPathWithin, isRecord, isTimeType, ROOT } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText, typeText } from '../model/model-spec';

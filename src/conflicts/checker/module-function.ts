@@ -1,12 +1,12 @@
 // Finds a merge function in the user's own module and calls it directly, outside the sandbox.
-import { getOrInsert } from '../../base/collections';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { isPromise } from '../../base/maybe-promise';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { parseParameters } from '../../base/text/parameters';
-import { isIdentifier, withProperty } from '../../sandbox/modules/call-line';
-import type { Binding, Evaluated, FoundFunction } from '../../sandbox/modules/load-modules';
-import { decodeValue, encodeValue } from '../../sandbox/value-codec';
+import { getOrInsert } from '#base/collections.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { isPromise } from '#base/maybe-promise.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { parseParameters } from '#base/text/parameters.ts';
+import { isIdentifier, withProperty } from '#simulator/sandbox/modules/call-line.ts';
+import type { Binding, Evaluated, FoundFunction } from '#simulator/sandbox/modules/load-modules.ts';
+import { decodeValue, encodeValue } from '#simulator/sandbox/value-codec.ts';
 import type { KnownNames } from './call-names';
 import { freezeClock } from './frozen-clock';
 import type { GuessedCall } from './guess-call';

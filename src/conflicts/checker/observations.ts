@@ -1,7 +1,7 @@
 // Runs each situation in both argument orders and records what happened to each edit. The outcomes are facts about the
 // function; the data model decides only whether a loss is excused.
-import { type Steps, wait } from '../../base/maybe-promise';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { type Steps, wait } from '#base/maybe-promise.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { ACTIONS, type ActionKind } from '../model/actions';
 import { diff, valueText } from '../model/diff';
 import { editedPlacesOf, isLost, typeName } from '../model/edit-outcomes';

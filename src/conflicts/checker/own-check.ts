@@ -1,9 +1,9 @@
 // Checks the user's own conflict. The debugger and the report both take their account of it from here.
 
-import { tryIgnoringLabError } from '../../base/lab-error';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { parseCall } from '../../sandbox/modules/call-line';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { parseCall } from '#simulator/sandbox/modules/call-line.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Ancestry, ancestryText, bodiesOf, isNewKey, mergedBeforeText } from '../model/ancestry';
 import { declarationsText, findAbsentPaths, isDeclared, modelFor } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';

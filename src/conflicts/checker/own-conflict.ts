@@ -1,10 +1,10 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
 
-import { groupBy } from '../../base/collections';
-import { countOf } from '../../base/text/count-of';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules';
+import { groupBy } from '#base/collections.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { CallOutput, CodeFailure } from '#simulator/sandbox/modules/load-modules.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isTimestampValue, isWallTime } from '../model/clock';
 import { diff, locationText, valueText, withIdLabels } from '../model/diff';
 import { editedPlaces, replacedIndex, typeName } from '../model/edit-outcomes';

@@ -1,11 +1,11 @@
 // Converts between the plain JSON that the checker edits and the values that the function takes, which may hold JSON
 // text, dates, maps and sets.
 
-import { inventRevisionId, withoutMetadata } from '../../base/couchdb-revision';
-import { isPromise, type MaybePromise } from '../../base/maybe-promise';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { CallPlan } from '../../sandbox/modules/call-line';
+import { inventRevisionId, withoutMetadata } from '#base/couchdb-revision.ts';
+import { isPromise, type MaybePromise } from '#base/maybe-promise.ts';
+import type { CallPlan } from '#simulator/sandbox/modules/call-line.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { hasMetadata, namesMetadata } from '../model/ancestry';
 import { valueText } from '../model/diff';
 import { type Conflict, isObject, isPresent, textOf } from '../model/field';

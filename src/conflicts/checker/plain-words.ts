@@ -1,7 +1,7 @@
 // Words a finding for the headline above the table, which already shows the paths and the whole values.
-import { joinWithAnd } from '../../base/text/format-list';
-import { truncateMiddle } from '../../base/text/truncate';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { valueText } from '../model/diff';
 import { type EditedPlace, type PlaceStep, parseId } from '../model/edited-place';
 import { isList, isObject, keyFields } from '../model/field';

@@ -3,7 +3,7 @@
 // @module-tag nightly
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Json } from '../../protocol/value';
+import type { Json } from '#store/protocol/value.ts';
 import { runMergeCheck } from './check-merge';
 import { isLoss } from './observations';
 import { type MergeReport, tableRows } from './report';

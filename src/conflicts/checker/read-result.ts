@@ -1,5 +1,5 @@
 // Prepares the user's conflict and its result for the verdict, the table and the draft of a test.
-import { withoutMetadata } from '../../base/couchdb-revision';
+import { withoutMetadata } from '#base/couchdb-revision.ts';
 import { bodiesOf, hasMetadata } from '../model/ancestry';
 import { withoutExtraFields, withoutIgnoredFields } from '../model/declarations';
 import { type Conflict, ROOT, textOf } from '../model/field';

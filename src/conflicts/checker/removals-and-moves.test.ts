@@ -1,8 +1,8 @@
 // What a tombstone, a move and a missing base do to the verdict, the search and the draft of a test.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import type { Json } from '../../protocol/value';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { draftExpected } from '../copied-test/draft';
 import type { Conflict } from '../model/field';
 import type { FieldSpec, ModelSpec } from '../model/model-spec';

@@ -1,15 +1,15 @@
 // Builds a run that reproduces a conflict on a cluster.
 
-import { withoutMetadata } from '../../base/couchdb-revision';
-import { labTime, type NodeId, requestId, usFromMs } from '../../base/ids';
-import type { Command } from '../../cluster/conductor/commands/command';
-import type { Run } from '../../lab/runs/run-file';
-import { settingsFrom } from '../../protocol/settings';
-import { toTagAndPayload, valueFrom } from '../../protocol/value';
-import { MAX_ANCESTOR_BYTES } from '../../protocol/versions/superseded';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { compileCustomMerge, type MergeCode } from '../../sandbox/calls/merge-function';
-import { parseCall } from '../../sandbox/modules/call-line';
+import { withoutMetadata } from '#base/couchdb-revision.ts';
+import { labTime, type NodeId, requestId, usFromMs } from '#base/ids.ts';
+import type { Command } from '#simulator/cluster/conductor/commands/command.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { compileCustomMerge, type MergeCode } from '#simulator/sandbox/calls/merge-function.ts';
+import { parseCall } from '#simulator/sandbox/modules/call-line.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
+import { toTagAndPayload, valueFrom } from '#store/protocol/value.ts';
+import { MAX_ANCESTOR_BYTES } from '#store/protocol/versions/superseded.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { textOf } from '../model/field';
 import { mergeInOrder } from '../model/merge-order';
 import { hasTags, tagDates, toPlain } from '../model/tagged';

@@ -1,9 +1,9 @@
 // The result of a merge check, as data and as text.
 
-import { groupBy } from '../../base/collections';
-import { countOf } from '../../base/text/count-of';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { CallOutput } from '../../sandbox/modules/load-modules';
+import { groupBy } from '#base/collections.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { CallOutput } from '#simulator/sandbox/modules/load-modules.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { absentPathsText } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';
 import type { EditedPlace } from '../model/edited-place';

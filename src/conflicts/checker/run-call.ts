@@ -1,18 +1,18 @@
 // The checker's and the debugger's only way to call a merge function, whether in the sandbox or in a module.
 
-import { withoutMetadata } from '../../base/couchdb-revision';
-import { isPromise, type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { withoutMetadata } from '#base/couchdb-revision.ts';
+import { isPromise, type MaybePromise, type Steps, wait } from '#base/maybe-promise.ts';
 import {
   asPouchDbLeaves,
   type CallOrigin,
   type PreparedCall,
   prepareCall,
   type Resolution,
-} from '../../sandbox/calls/calling-conventions';
-import type { CallPlan } from '../../sandbox/modules/call-line';
-import type { CallOutput, CodeFailure, Evaluated } from '../../sandbox/modules/load-modules';
+} from '#simulator/sandbox/calls/calling-conventions.ts';
+import type { CallPlan } from '#simulator/sandbox/modules/call-line.ts';
+import type { CallOutput, CodeFailure, Evaluated } from '#simulator/sandbox/modules/load-modules.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Ancestry, hasMetadata } from '../model/ancestry';
 import { type Conflict, isObject } from '../model/field';
 import { mapConflict } from '../model/json-strings';

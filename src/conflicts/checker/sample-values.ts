@@ -1,7 +1,7 @@
 // Generates values that have the type and format of the user's data.
 
-import { dateMs, isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
+import { dateMs, isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { isWallTime } from '../model/clock';
 import { isArray, isObject } from '../model/field';
 

@@ -1,8 +1,8 @@
 // Searches generated conflicts for a violation of the merge laws under one data model.
-import { type Steps, wait } from '../../base/maybe-promise';
-import { isSideName, parseSignature, rolesIn } from '../../base/text/merge-signature';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import type { Sandbox } from '../../sandbox/sandbox';
+import { type Steps, wait } from '#base/maybe-promise.ts';
+import { isSideName, parseSignature, rolesIn } from '#simulator/sandbox/merge-signature.ts';
+import type { Sandbox } from '#simulator/sandbox/sandbox.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 
 import { isWallTime } from '../model/clock';
 import { diff, valueText } from '../model/diff';

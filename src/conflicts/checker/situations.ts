@@ -1,9 +1,9 @@
 // Lists small conflicts for each path of the user's data: one edit on one side, or one on each.
 // Edits that the model rules out are included, so that the behaviour table can show what the model excuses.
-import type { RandomStream } from '../../base/random';
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { RandomStream } from '#base/random.ts';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { ACTIONS, type Action } from '../model/actions';
 import { isHlc, isWallTime } from '../model/clock';
 import { looksLikeMap } from '../model/designs';

@@ -1,5 +1,5 @@
 // Finds the grounds for a verdict in the behaviour table, so that no verdict hides a loss that the table shows.
-import type { Steps } from '../../base/maybe-promise';
+import type { Steps } from '#base/maybe-promise.ts';
 import { allFields, textOf } from '../model/field';
 import { parseTitle, type RowTitle } from '../model/intended';
 import { type ModelSpec, typeText } from '../model/model-spec';

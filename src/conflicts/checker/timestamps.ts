@@ -1,7 +1,7 @@
 // Advances timestamps in the format of the user's data.
-import { pick, type RandomStream } from '../../base/random';
-import { dateMs, isDate, offsetMinutes, zoneOf } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
+import { pick, type RandomStream } from '#base/random.ts';
+import { dateMs, isDate, offsetMinutes, zoneOf } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { clockParts, HLC_TEXT, hlcFields, radixOf } from '../model/clock';
 import { distinct, type Field, isObject } from '../model/field';
 import { isoText, shiftDate } from './sample-values';

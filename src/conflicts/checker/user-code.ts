@@ -1,14 +1,12 @@
 // Runs the user's code. Edit operations and the invariant run in the sandbox; the merge function may also run directly.
 
-import { getOrInsert } from '../../base/collections';
-import { withoutMetadata } from '../../base/couchdb-revision';
-import { LabError } from '../../base/lab-error';
-import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '../../base/maybe-promise';
-import { type CustomMergeResult, formatMergeError } from '../../protocol/versions/custom-merge';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { callWithJson } from '../../sandbox/calls/json-call';
-import { fixedTimeFor, latestTimeIn } from '../../sandbox/fixed-time';
-import { type CallPlan, parseCall } from '../../sandbox/modules/call-line';
+import { getOrInsert } from '#base/collections.ts';
+import { withoutMetadata } from '#base/couchdb-revision.ts';
+import { LabError } from '#base/lab-error.ts';
+import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '#base/maybe-promise.ts';
+import { callWithJson } from '#simulator/sandbox/calls/json-call.ts';
+import { fixedTimeFor, latestTimeIn } from '#simulator/sandbox/fixed-time.ts';
+import { type CallPlan, parseCall } from '#simulator/sandbox/modules/call-line.ts';
 import {
   type CallOutput,
   type CodeFailure,
@@ -16,10 +14,12 @@ import {
   type LoadedModules,
   loadModules,
   NO_FUNCTION,
-} from '../../sandbox/modules/load-modules';
-import { findMainFunction } from '../../sandbox/modules/main-function';
-import { type BatchingSandbox, type Sandbox, sandbox } from '../../sandbox/sandbox';
-import { encodeValue } from '../../sandbox/value-codec';
+} from '#simulator/sandbox/modules/load-modules.ts';
+import { findMainFunction } from '#simulator/sandbox/modules/main-function.ts';
+import { type BatchingSandbox, type Sandbox, sandbox } from '#simulator/sandbox/sandbox.ts';
+import { encodeValue } from '#simulator/sandbox/value-codec.ts';
+import { type CustomMergeResult, formatMergeError } from '#store/protocol/versions/custom-merge.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { bodiesOf, hasMetadata, isNewKey, namesMetadata } from '../model/ancestry';
 import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';

@@ -1,7 +1,7 @@
 // Tests that the debugger's verdict is green only for a result that shows every edit.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Json } from '../../protocol/value';
+import type { Json } from '#store/protocol/value.ts';
 import { type Conflict, isArray, isObject, propertyOf, textOf } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
 import { checkOwnConflict } from './own-check';

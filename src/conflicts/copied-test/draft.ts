@@ -1,7 +1,7 @@
 // Drafts the expected value of a conflict: the function's result with its lost edits put back. Where more than one
 // value may be correct, the user chooses.
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import type { ApprovedResult } from '../checker/expected';
 import { judgedPlaces } from '../checker/judged-places';
 import { findingsAt, hasCompetingEdits, type MergeOutcome, placeText } from '../checker/own-conflict';

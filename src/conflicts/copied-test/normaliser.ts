@@ -1,6 +1,6 @@
 // Writes how a copied test compares its result. That is the runner's deep comparison alone, unless the function's actual
 // result needs more.
-import { isIdentifier } from '../../sandbox/modules/call-line';
+import { isIdentifier } from '#simulator/sandbox/modules/call-line.ts';
 import { type ApprovedResult, compareWithExpected, ignoredMetadata, leavesOf } from '../checker/expected';
 import type { MergeOutcome } from '../checker/own-conflict';
 import type { ResultShape } from '../checker/run-call';

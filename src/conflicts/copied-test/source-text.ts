@@ -1,6 +1,7 @@
 // Writes data as a formatter would write it in a JavaScript file.
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { isIdentifier } from '../../sandbox/modules/call-line';
+
+import { isIdentifier } from '#simulator/sandbox/modules/call-line.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isArray, isObject } from '../model/field';
 import { asTagged, literalText } from '../model/tagged';
 import { hasLines } from '../model/text-edits';

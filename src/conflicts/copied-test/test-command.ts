@@ -1,7 +1,7 @@
 // Decides what a copied test is called, how it loads the user's file, and which command can run it.
 
-import { shellWord, withShellNote } from '../../base/text/shell-word';
-import { importPathsOf, parseFile, tryParse } from '../../sandbox/modules/parse-source';
+import { shellWord, withShellNote } from '#base/text/shell-word.ts';
+import { importPathsOf, parseFile, tryParse } from '#simulator/sandbox/modules/parse-source.ts';
 
 export type Runner = 'vitest' | 'jest' | 'node:test';
 

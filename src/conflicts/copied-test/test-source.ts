@@ -1,19 +1,19 @@
 // Writes a conflict as a test for Vitest, Jest or Node's test runner. The test imports the user's function, and needs no
 // Ringside.
 // biome-ignore-all lint/style/noRestrictedGlobals: formats a given time and does not read the clock
-import { LabError } from '../../base/lab-error';
-import { textDigest } from '../../base/sha256';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { LabError } from '#base/lab-error.ts';
+import { textDigest } from '#base/sha256.ts';
 import {
   asPouchDbLeaves,
   FRAMEWORK_FIELDS,
   POUCHDB_FIELDS,
   prepareCall,
-} from '../../sandbox/calls/calling-conventions';
-import { fixedTimeFor } from '../../sandbox/fixed-time';
-import { type CallPlan, parseCall, withProperty } from '../../sandbox/modules/call-line';
-import type { Binding } from '../../sandbox/modules/load-modules';
+} from '#simulator/sandbox/calls/calling-conventions.ts';
+import { fixedTimeFor } from '#simulator/sandbox/fixed-time.ts';
+import { type CallPlan, parseCall, withProperty } from '#simulator/sandbox/modules/call-line.ts';
+import type { Binding } from '#simulator/sandbox/modules/load-modules.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type ApprovedResult, compareWithExpected } from '../checker/expected';
 import { judgedPlaces } from '../checker/judged-places';
 import { placeText, rankOfPlace } from '../checker/own-conflict';

@@ -12,9 +12,9 @@ import {
   type Revision,
   shortRevisionId,
   withoutMetadata,
-} from '../../base/couchdb-revision';
-import { LabError } from '../../base/lab-error';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+} from '#base/couchdb-revision.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isArray, isPresent, propertyOf } from './field';
 import { mapConflict } from './json-strings';
 import type { ModelSpec } from './model-spec';

@@ -1,6 +1,6 @@
 // Recognises and orders timestamps: numbers, ISO 8601 and Postgres times, and hybrid logical clocks (HLC).
-import { dateMs, isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
+import { dateMs, isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
 
 /** A hybrid logical clock as text (wall time, counter, optional node): `2026-04-02T06:00:00.000Z-0001-phone`. */
 export const HLC_TEXT = /^(\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f]{11,16})([-:_.|])([\da-z]{1,10})(?:([-:_.|@])(.+))?$/i;

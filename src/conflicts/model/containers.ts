@@ -1,6 +1,6 @@
 // Decides how the entries of the values at one place are matched up: by name, by index, by a key field, or not at all.
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import {
   type Conflict,
   distinct,

@@ -1,8 +1,8 @@
 // Which fields a data model's declarations are about. A declaration changes no verdict on another field.
-import { getOrInsert } from '../../base/collections';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { getOrInsert } from '#base/collections.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isKeyedById } from './designs';
 import { type Conflict, isArray, isObject, isPresent, propertyOf, textOf } from './field';
 import { findJsonStrings, mapConflict } from './json-strings';

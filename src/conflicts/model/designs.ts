@@ -1,6 +1,6 @@
 // Recognises conventions that span several fields of a record: timestamps, tombstone lists and soft deletion.
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 
 import { isHlc, isTimestampValue, isWallTime } from './clock';
 import { entriesOf, isArray, isObject, isPresent, isSame, keyFields, propertyAt, textOf } from './field';

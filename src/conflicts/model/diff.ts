@@ -1,8 +1,8 @@
 // Compares values under a data model: sets have no order, and fractional numbers have a tolerance.
 
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import {
   compareFieldValues,
   entriesOf,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { valueText } from './diff';
 import { editedPlaces } from './edit-outcomes';
 

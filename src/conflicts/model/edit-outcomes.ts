@@ -2,9 +2,9 @@
 // uses one only to match up the parts of the values.
 // An edit counts as kept or combined only if the result shows it.
 
-import { groupBy } from '../../base/collections';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { groupBy } from '#base/collections.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isTimestampValue } from './clock';
 import { containerSpecAt, inferContainerSpec } from './containers';
 import { type Clock, findClocks } from './designs';

@@ -1,7 +1,7 @@
 // A location that a sibling or the merge changed, and the steps that lead there.
-import { tryParseJson } from '../../base/text/json-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { tryParseJson } from '#base/text/json-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isKeyedById } from './designs';
 import { type Conflict, entriesOf, isList, isPresent, ROOT } from './field';
 import { mapConflict } from './json-strings';

@@ -1,6 +1,6 @@
 // A resolved data model is a tree of fields. These helpers access records, maps, sets and lists in the same way.
-import type { Json } from '../../protocol/value';
-import { canonicalText, type OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import { canonicalText, type OptionalJson } from '#store/protocol/versions/three-way.ts';
 
 import { clockParts } from './clock';
 import type { FieldSpec, ModelSpec } from './model-spec';

@@ -1,8 +1,8 @@
 // Infers the types that a field may have from its name and from how the siblings changed it.
 
-import { findIdentityField } from '../../base/identity-field';
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
+import { findIdentityField } from '#base/identity-field.ts';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { isHlc } from './clock';
 import { type Clock, findClocks, findDeletedFlag, findFieldClocks, looksLikeMap, mayBeClock } from './designs';
 import { inSameOrder } from './diff';

@@ -1,6 +1,6 @@
 // The title of a row in the behaviour table. `model.intended` lists such titles to excuse those rows.
-import { assertUnreachable } from '../../base/assert';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { assertUnreachable } from '#base/assert.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Action, parseAction } from './actions';
 import { inSameOrder, locationText } from './diff';
 import { type Conflict, entriesOf, entryParts, type Field, isPathWithin, textOf } from './field';

@@ -1,9 +1,9 @@
 // Recognises arrays and objects that are stored as JSON text, so that the checker edits their content, not their text.
 
-import { keepsDigits, quoteLongNumbers } from '../../base/text/json-number';
-import { tryParseJson } from '../../base/text/json-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { keepsDigits, quoteLongNumbers } from '#base/text/json-number.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isArray, isObject, ROOT, textOf } from './field';
 import type { ModelSpec } from './model-spec';
 

@@ -1,6 +1,6 @@
 // Merges siblings pairwise, each pair against its own common ancestor.
-import type { CustomMerge, CustomMergeResult } from '../../protocol/versions/custom-merge';
-import { mergeThreeWay, type OptionalJson } from '../../protocol/versions/three-way';
+import type { CustomMerge, CustomMergeResult } from '#store/protocol/versions/custom-merge.ts';
+import { mergeThreeWay, type OptionalJson } from '#store/protocol/versions/three-way.ts';
 
 export interface MergeOrder {
   readonly first: OptionalJson;

@@ -1,8 +1,8 @@
 // The data model as the user writes it. docs/merge-reference.md is the reference.
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
-import type { Json } from '../../protocol/value';
-import { functionSource } from '../../protocol/versions/merge-function-source';
+import { exactObject } from '#base/text/exact-object.ts';
+import type { Json } from '#store/protocol/value.ts';
+import { functionSource } from '#store/protocol/versions/merge-function-source.ts';
 
 /** The options that each field type accepts. */
 const TYPE_OPTIONS = {

@@ -1,9 +1,9 @@
 // Follows an item that a sibling moved from one collection to another. The move is one edit, and the item's content is
 // judged apart from it, so that a move does not compete with another side's edit of that content.
-import { getOrInsert, groupBy } from '../../base/collections';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { getOrInsert, groupBy } from '#base/collections.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { containerSpecAt, inferContainerSpec } from './containers';
 import { mapEntries } from './declarations';
 import { entryLocation, withIdLabels } from './diff';

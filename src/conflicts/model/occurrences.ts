@@ -1,7 +1,7 @@
 // What the user's data shows about one field: its values, and how the siblings changed them.
 
-import { getOrInsert } from '../../base/collections';
-import type { Json } from '../../protocol/value';
+import { getOrInsert } from '#base/collections.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { type Conflict, compareFieldValues, distinct, entriesOf, isPresent, isSame, propertyAt } from './field';
 import type { FieldSpec } from './model-spec';
 

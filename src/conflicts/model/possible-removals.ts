@@ -1,7 +1,7 @@
 // Finds the items that one side has and that another may have removed, although neither the base nor the model shows
 // that. Such a guess makes no result right or wrong: it leaves the item unjudged, whether or not the result has it.
-import { getOrInsert } from '../../base/collections';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { getOrInsert } from '#base/collections.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isWallTime } from './clock';
 import { locationText, withIdLabels } from './diff';
 import { type EditedPlace, namesOf, parseId, type SiblingEdit } from './edited-place';

@@ -1,7 +1,7 @@
 // Combines the user's field types with inferred ones into a tree, and rejects types that contradict the data.
-import { LabError } from '../../base/lab-error';
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
+import { LabError } from '#base/lab-error.ts';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { isTimestampValue, isWallTime } from './clock';
 import { findClocks, findTombstoneField } from './designs';
 import {

@@ -1,10 +1,10 @@
-// Reads and prints tagged JSON (see src/sandbox/value-codec.ts), which holds Date, Map, Set, undefined, NaN and BigInt.
+// Reads and prints tagged JSON (see src/simulator/sandbox/value-codec.ts), which holds Date, Map, Set, undefined, NaN and BigInt.
 
-import { dateMs, isDateTime } from '../../base/text/date-text';
-import { stringifyData } from '../../base/text/json-number';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { encodeValue } from '../../sandbox/value-codec';
+import { dateMs, isDateTime } from '#base/text/date-text.ts';
+import { stringifyData } from '#base/text/json-number.ts';
+import { encodeValue } from '#simulator/sandbox/value-codec.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isArray, isObject, textOf } from './field';
 import { mapConflict } from './json-strings';
 import { hasLines } from './text-edits';

@@ -1,9 +1,9 @@
 // Ties an item to its tombstone in another field, if the model declares that field. A tombstone that a sibling added
 // is a removal of the item, even if the base lacks it, and one that a sibling cleared is a restoration. The field rules
 // and the edited places both take this from `findMarkedItems`.
-import { groupBy } from '../../base/collections';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { groupBy } from '#base/collections.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isWallTime } from './clock';
 import { tombstoneIdOf } from './designs';
 import { entryLocation } from './diff';

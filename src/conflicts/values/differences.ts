@@ -1,8 +1,8 @@
 // Compares a result with the expected value. Only the order of an object's keys, a Map and a Set is ignored,
 // and an undefined field in a member of a Set.
 
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { locationText, valueText } from '../model/diff';
 import { isArray, isObject, itemPath, propertyPath, ROOT, textOf } from '../model/field';
 import { asTagged, literalText, mapParts, tagOf } from '../model/tagged';

@@ -3,8 +3,8 @@
 // hide a loss nor count as one.
 // biome-ignore-all lint/style/noRestrictedGlobals: parses a given time and does not read the clock
 
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isWallTime } from '../model/clock';
 import { findClocks } from '../model/designs';
 import { locationText } from '../model/diff';

@@ -2,8 +2,8 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isLongInteger } from '../../base/text/json-number';
-import { decodeValue, encodeValue } from '../../sandbox/value-codec';
+import { isLongInteger } from '#base/text/json-number.ts';
+import { decodeValue, encodeValue } from '#simulator/sandbox/value-codec.ts';
 import { indentedLiteral } from '../model/tagged';
 import { differenceText, findDifferences } from './differences';
 import { readLiteral } from './read-literal';

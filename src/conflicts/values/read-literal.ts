@@ -1,11 +1,11 @@
 // Reads data written as JSON, as a JavaScript literal or as Node's console prints it. Nothing is evaluated.
 // biome-ignore-all lint/style/noRestrictedGlobals: converts given times and does not read the clock
-import { LabError } from '../../base/lab-error';
-import { dateMs, isDate } from '../../base/text/date-text';
-import { isLongInteger, longNumberNote, quoteLongNumbers } from '../../base/text/json-number';
-import { parseJsonFile, tryParseJson } from '../../base/text/json-text';
-import type { Json } from '../../protocol/value';
-import { encodeValue } from '../../sandbox/value-codec';
+import { LabError } from '#base/lab-error.ts';
+import { dateMs, isDate } from '#base/text/date-text.ts';
+import { isLongInteger, longNumberNote, quoteLongNumbers } from '#base/text/json-number.ts';
+import { parseJsonFile, tryParseJson } from '#base/text/json-text.ts';
+import { encodeValue } from '#simulator/sandbox/value-codec.ts';
+import type { Json } from '#store/protocol/value.ts';
 
 const MAX_DEPTH = 64;
 const SPACE = /(?:\s+|\/\/.*|\/\*[\s\S]*?\*\/)*/y;

@@ -1,10 +1,10 @@
 // The checker edits plain JSON. These functions give its values the Date, Map and Set types that the user's data has in
 // the same places, and find where a result has lost one.
 
-import { getOrInsert } from '../../base/collections';
-import { isDate } from '../../base/text/date-text';
-import type { Json } from '../../protocol/value';
-import type { OptionalJson } from '../../protocol/versions/three-way';
+import { getOrInsert } from '#base/collections.ts';
+import { isDate } from '#base/text/date-text.ts';
+import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { locationText, valueText } from '../model/diff';
 import { isArray, isObject, isPresent, itemPath, propertyOf, propertyPath, ROOT } from '../model/field';
 import { asTagged, contentOf, mapParts, taggedDate, taggedMap, tagOf, untagUndefined } from '../model/tagged';

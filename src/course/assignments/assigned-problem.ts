@@ -1,5 +1,5 @@
 // A student's variants of an assigned problem, and how many tries and how much feedback the teacher allows.
-import { textDigest } from '../../base/sha256';
+import { textDigest } from '#base/sha256.ts';
 import { getProblemVersion } from '../problems/kinds/index';
 import type { Problem } from '../problems/problem';
 import { problemFrom } from '../problems/problem-address';

@@ -1,7 +1,7 @@
 // Reads and writes an assignment's file and its link (docs/formats.md).
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { parseFile } from '../../base/text/parse-file';
-import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-link';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { parseFile } from '#base/text/parse-file.ts';
+import { decodeLinkParameter, encodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import { ASSIGNMENT_VERSION, type Assignment, assignmentSchema, currentItemKey, type Item } from './assignment';
 import { itemTitle, kindOf } from './item-kinds';
 

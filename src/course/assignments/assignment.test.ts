@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { labTime } from '../../base/ids';
-import { fixturePath } from '../../base/testing/fixtures';
-import { validateRun } from '../../lab/runs/run-file';
+import { labTime } from '#base/ids.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { validateRun } from '#simulator/lab/runs/run-file.ts';
 import { RENAMED_LESSONS } from '../content/lessons/former-names';
 import { get, kill, put, scheduleSteps, start } from '../exercises/commands';
 import { checkGoalWithSeed } from '../grading/attempt';

@@ -1,8 +1,8 @@
 // The schema of an assignment (docs/formats.md), the names of its items, and each student's variant of an exercise.
 
 import { z } from 'zod';
-import { textDigest } from '../../base/sha256';
-import { exactObject } from '../../base/text/exact-object';
+import { textDigest } from '#base/sha256.ts';
+import { exactObject } from '#base/text/exact-object.ts';
 import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
 import { currentLessonName } from '../content/lessons/former-names';

@@ -1,7 +1,7 @@
 // Splits a run into a custom exercise's setup and its recorded solution.
-import { addTime, type LabTime, usFromMs } from '../../base/ids';
-import { commandToJson } from '../../lab/runs/command-schema';
-import { type Run, runToJson } from '../../lab/runs/run-file';
+import { addTime, type LabTime, usFromMs } from '#base/ids.ts';
+import { commandToJson } from '#simulator/lab/runs/command-schema.ts';
+import { type Run, runToJson } from '#simulator/lab/runs/run-file.ts';
 import { countMoves } from '../exercises/allowed-actions';
 import type { CustomExercise } from '../grading/custom-exercise';
 

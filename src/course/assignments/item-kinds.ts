@@ -1,8 +1,8 @@
 // Each kind of item that an assignment can have: its title, its checks and how it is marked.
 
-import { limitText } from '../../analysis/comparison/limits';
-import { LabError } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
+import { LabError } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { limitText } from '#simulator/analysis/comparison/limits.ts';
 import { getExercise } from '../content/exercises/index';
 import { MAX_REASON_CHARACTERS, parseDesignWork } from '../design/design-answer';
 import { type Choices, choicesSchema, choicesText, designJobText, validateDesignTask } from '../design/design-task';

@@ -1,6 +1,6 @@
 // A student's work on one item, as a submission holds it.
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
+import { exactObject } from '#base/text/exact-object.ts';
 import { CODE_RESULT_FORMAT } from '../coding/code-result';
 import { type Assignment, type Item, studentTaskLink } from './assignment';
 import { isSameId } from './student-id';

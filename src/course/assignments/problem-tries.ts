@@ -1,6 +1,6 @@
 // A student's tries at an assigned problem, as stored and handed in, and their marks. No stored score is trusted.
 import { z } from 'zod';
-import { LabError } from '../../base/lab-error';
+import { LabError } from '#base/lab-error.ts';
 import { followThroughText, type Marking, markAnswers } from '../problems/marking';
 import type { Problem } from '../problems/problem';
 import { problemOptionsSchema } from '../problems/problem-options';

@@ -1,9 +1,9 @@
 // The submission file that a student hands in (docs/formats.md). It can also restore their work in another browser.
 
 import { z } from 'zod';
-import { textDigest } from '../../base/sha256';
-import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
+import { textDigest } from '#base/sha256.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import { parseFile } from '#base/text/parse-file.ts';
 import { currentLessonName } from '../content/lessons/former-names';
 import { type Assignment, currentItemKey, type Item } from './assignment';
 import { assignmentLink } from './assignment-file';

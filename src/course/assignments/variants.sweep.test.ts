@@ -1,6 +1,6 @@
 // Every variant is solvable, and a solution does not solve another student's variant.
 import { expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
+import { sweep } from '#base/testing/sweep.ts';
 import { EXERCISES } from '../content/exercises/index';
 import { checkGoalWithSeed, type StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS } from '../grading/grading';

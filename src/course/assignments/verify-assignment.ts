@@ -1,8 +1,8 @@
 // Rejects an assignment unless a known solution solves each of its exercises.
 
-import { labTime } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { loggedCommandSchema } from '../../lab/runs/command-schema';
+import { labTime } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { loggedCommandSchema } from '#simulator/lab/runs/command-schema.ts';
 import { countDesigns, designsToTry, MAX_TRIED_DESIGNS, validateDesignTask } from '../design/design-task';
 import { judgeDesign } from '../design/judge-design';
 import type { StudentWork } from '../grading/attempt';

@@ -1,5 +1,5 @@
 // Describes a wrong call of a student's function.
-import type { CallError } from '../../sandbox/calls/named-function';
+import type { CallError } from '#simulator/sandbox/calls/named-function.ts';
 import type { CodingExercise } from './coding-exercise';
 import type { CheckedCall } from './trial';
 

@@ -1,6 +1,6 @@
 // Checks a student's function on the visible examples, then in seeded fault runs.
-import { shrinkFailingList } from '../../base/delta-debugging';
-import { MAX_FUNCTION_CHARACTERS } from '../../protocol/settings';
+import { shrinkFailingList } from '#base/delta-debugging.ts';
+import { MAX_FUNCTION_CHARACTERS } from '#store/protocol/settings.ts';
 import { describeWrongCall } from './call-text';
 import type { CodingExercise } from './coding-exercise';
 import { CONSEQUENCES } from './consequence';

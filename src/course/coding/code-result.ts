@@ -1,8 +1,8 @@
 // The result file of a coding exercise. It holds no score, because the grader runs the code itself.
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
-import { MAX_FUNCTION_CHARACTERS } from '../../protocol/settings';
+import { exactObject } from '#base/text/exact-object.ts';
+import { parseFile } from '#base/text/parse-file.ts';
+import { MAX_FUNCTION_CHARACTERS } from '#store/protocol/settings.ts';
 
 export const CODE_RESULT_FORMAT = 'ringside-code';
 const VERSION = 1;

@@ -1,8 +1,8 @@
 // A coding exercise: the student writes one function, which replaces the built-in one on every node of a cluster.
-import type { RandomStream } from '../../base/random';
-import type { Arguments } from '../../cluster/node/custom-function/signatures';
-import type { CustomFunctionName, Settings, SettingsInput } from '../../protocol/settings';
-import type { Json } from '../../protocol/value';
+import type { RandomStream } from '#base/random.ts';
+import type { Arguments } from '#simulator/cluster/node/custom-function/signatures.ts';
+import type { CustomFunctionName, Settings, SettingsInput } from '#store/protocol/settings.ts';
+import type { Json } from '#store/protocol/value.ts';
 import type { Step } from '../exercises/commands';
 
 /** Steps, each with its delay in ms after the previous one. */

@@ -1,6 +1,6 @@
 // Finds the worst effect of a wrong function by comparing its run with the reference solution's on the same commands.
-import type { LabTime } from '../../base/ids';
-import type { LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { LabTime } from '#base/ids.ts';
+import type { LabEvent, SiblingSummary } from '#simulator/trace/events/event.ts';
 
 /** The possible effects of a wrong function, most serious first. */
 export const CONSEQUENCES = [

@@ -1,9 +1,9 @@
 // Builds the seeded fault runs of a coding exercise.
-import { type LabTime, labTime, usFromMs } from '../../base/ids';
-import { randomStream } from '../../base/random';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import type { Run } from '../../lab/runs/run-file';
-import { type SettingsInput, settingsFrom } from '../../protocol/settings';
+import { type LabTime, labTime, usFromMs } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { scheduleSteps } from '../exercises/commands';
 import type { CodingExercise } from './coding-exercise';
 

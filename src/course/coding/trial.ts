@@ -1,13 +1,13 @@
 // Runs a student's function on given arguments or in a cluster, and compares each call with the reference solution.
-import type { LabTime } from '../../base/ids';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import { type Arguments, compileValidatedFunction } from '../../cluster/node/custom-function/signatures';
-import { prepareReplay, replaySync } from '../../lab/runs/replay-sync';
-import type { CustomFunctionName } from '../../protocol/settings';
-import type { Json } from '../../protocol/value';
-import type { CallResult } from '../../sandbox/calls/named-function';
-import { sandbox } from '../../sandbox/sandbox';
-import type { LabEvent } from '../../trace/events/event';
+import type { LabTime } from '#base/ids.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { type Arguments, compileValidatedFunction } from '#simulator/cluster/node/custom-function/signatures.ts';
+import { prepareReplay, replaySync } from '#simulator/lab/runs/replay-sync.ts';
+import type { CallResult } from '#simulator/sandbox/calls/named-function.ts';
+import { sandbox } from '#simulator/sandbox/sandbox.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { CustomFunctionName } from '#store/protocol/settings.ts';
+import type { Json } from '#store/protocol/value.ts';
 import type { CodingExercise } from './coding-exercise';
 import { type Consequence, findWorstConsequence } from './consequence';
 import { buildCodingRun, type FaultRun } from './fault-runs';

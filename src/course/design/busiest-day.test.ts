@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { replay } from '../../lab/node-lab';
-import type { TraceLog } from '../../trace/log/trace-log';
-import { beatsOf } from '../../trace/story/story';
+import { replay } from '#simulator/lab/node-lab.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import wholeDesign from '../content/lessons/whole-design.json';
 import { BUDGET, PERIODS, scoreDay } from '../formulas/busiest-day';
 import { validateLesson } from '../lessons/lesson';

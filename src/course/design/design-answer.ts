@@ -1,6 +1,6 @@
 // A student's work on a design task, as stored and handed in. Only `choices` is graded; the rest is self-reported.
 import { z } from 'zod';
-import { isSame } from '../../analysis/comparison/designs';
+import { isSame } from '#simulator/analysis/comparison/designs.ts';
 import { choicesSchema } from './design-task';
 
 export const MAX_REASON_CHARACTERS = 1000;

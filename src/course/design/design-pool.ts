@@ -1,11 +1,11 @@
 // Runs designs in workers and keeps their results, for Compare, design tasks and a lesson's plot of all designs.
 
-import { type Design, type Scenario, scenarioToJson, type Timing } from '../../analysis/comparison/comparison';
-import type { Limit } from '../../analysis/comparison/limit-schema';
-import type { Measurement } from '../../analysis/comparison/run-design';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { textDigest } from '../../base/sha256';
-import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { textDigest } from '#base/sha256.ts';
+import { type Design, type Scenario, scenarioToJson, type Timing } from '#simulator/analysis/comparison/comparison.ts';
+import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
+import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
+import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { DesignWorker } from './design.worker';
 
 type Client = WorkerClient<DesignWorker>;

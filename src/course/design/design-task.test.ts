@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { scenarioToJson, validateScenario } from '../../analysis/comparison/comparison';
-import type { Limit } from '../../analysis/comparison/limit-schema';
-import { checkLimit } from '../../analysis/comparison/limits';
-import { METRICS } from '../../analysis/comparison/metrics';
-import { runDesign } from '../../analysis/comparison/run-design';
-import { fixturePath } from '../../base/testing/fixtures';
-import { parseRun } from '../../lab/runs/run-file';
-import type { Figures } from '../../trace/traffic/figures';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { scenarioToJson, validateScenario } from '#simulator/analysis/comparison/comparison.ts';
+import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
+import { checkLimit } from '#simulator/analysis/comparison/limits.ts';
+import { METRICS } from '#simulator/analysis/comparison/metrics.ts';
+import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
+import type { Figures } from '#simulator/trace/traffic/figures.ts';
 import { assignmentLink, assignmentText, parseAssignment, parseAssignmentLink } from '../assignments/assignment-file';
 import { assignmentOf } from '../assignments/testing/simulated-students';
 import { verifyAssignment } from '../assignments/verify-assignment';

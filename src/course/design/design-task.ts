@@ -1,16 +1,21 @@
 // A design task: a scenario, the settings that a student may change, and limits on the figures of a comparison.
 
 import { z } from 'zod';
-import { type Design, hasOwnQuorums, type Scenario, validateScenario } from '../../analysis/comparison/comparison';
-import { baseSettingsOf, checkDesign } from '../../analysis/comparison/designs';
-import { limitsSchema } from '../../analysis/comparison/limit-schema';
-import { limitError } from '../../analysis/comparison/limits';
-import { errorMessageOf, LabError } from '../../base/lab-error';
-import { randomStream } from '../../base/random';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { exactObject } from '../../base/text/exact-object';
-import { checkQuorum, QUORUM_NAMES } from '../../protocol/quorum-levels';
-import { SETTING_NAMES } from '../../protocol/settings';
+import { errorMessageOf, LabError } from '#base/lab-error.ts';
+import { randomStream } from '#base/random.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import {
+  type Design,
+  hasOwnQuorums,
+  type Scenario,
+  validateScenario,
+} from '#simulator/analysis/comparison/comparison.ts';
+import { baseSettingsOf, checkDesign } from '#simulator/analysis/comparison/designs.ts';
+import { limitsSchema } from '#simulator/analysis/comparison/limit-schema.ts';
+import { limitError } from '#simulator/analysis/comparison/limits.ts';
+import { checkQuorum, QUORUM_NAMES } from '#store/protocol/quorum-levels.ts';
+import { SETTING_NAMES } from '#store/protocol/settings.ts';
 
 export const MAX_SETTINGS = 8;
 export const MAX_OPTIONS = 12;

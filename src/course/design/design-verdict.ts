@@ -1,7 +1,13 @@
 // Decides from its runs whether a design passes. The builder, the student's page and the graders all use this verdict.
-import type { Scenario } from '../../analysis/comparison/comparison';
-import { checkLimit, type LimitResult, limitText, type RunFigures, worstOf } from '../../analysis/comparison/limits';
-import { countText } from '../../trace/text/units';
+import type { Scenario } from '#simulator/analysis/comparison/comparison.ts';
+import {
+  checkLimit,
+  type LimitResult,
+  limitText,
+  type RunFigures,
+  worstOf,
+} from '#simulator/analysis/comparison/limits.ts';
+import { countText } from '#simulator/trace/text/units.ts';
 import type { Choices, DesignTask } from './design-task';
 
 export interface SeedRun extends RunFigures {

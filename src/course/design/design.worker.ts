@@ -1,7 +1,7 @@
 // Runs designs off the main thread.
-import { runDesign } from '../../analysis/comparison/run-design';
-import { findRemedies } from '../../analysis/remedies/find-remedies';
-import { serveWorker } from '../../lab/workers/worker-rpc';
+import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
+import { findRemedies } from '#simulator/analysis/remedies/find-remedies.ts';
+import { serveWorker } from '#simulator/lab/workers/worker-rpc.ts';
 import type { Move } from '../lessons/task-schema';
 
 const api = {

@@ -1,5 +1,5 @@
 // Runs a design on all of its task's seeds in this thread, for the graders.
-import { type Measurement, runDesign } from '../../analysis/comparison/run-design';
+import { type Measurement, runDesign } from '#simulator/analysis/comparison/run-design.ts';
 import { type Choices, type DesignTask, designOf, impossibilityOf, validateDesignTask } from './design-task';
 import { type DesignVerdict, invalidVerdict, taskSeeds, verdictOf } from './design-verdict';
 

@@ -1,7 +1,7 @@
 // Finds the parts of a node that a request passed, from the events of its coordinator.
-import { joinWithAnd } from '../../base/text/format-list';
-import type { LabEvent } from '../../trace/events/event';
-import type { RequestView } from '../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 
 export type NodePart = 'coordination' | 'replication' | 'detection' | 'conflicts' | 'repair' | 'storage';
 

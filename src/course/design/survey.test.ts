@@ -1,11 +1,11 @@
 // The rules of a good design task: the ready tasks keep them, and a teacher is warned of each that is broken.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type Design, validateScenario } from '../../analysis/comparison/comparison';
-import { runDesign } from '../../analysis/comparison/run-design';
-import { fixturePath } from '../../base/testing/fixtures';
-import { clientFigures, type Figures } from '../../trace/traffic/figures';
-import { NO_TOTALS } from '../../trace/traffic/outcomes';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { type Design, validateScenario } from '#simulator/analysis/comparison/comparison.ts';
+import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
+import { clientFigures, type Figures } from '#simulator/trace/traffic/figures.ts';
+import { NO_TOTALS } from '#simulator/trace/traffic/outcomes.ts';
 import { parseAssignment } from '../assignments/assignment-file';
 import { type DesignTask, designOf, designsToTry, impossibleOptions, validateDesignTask } from './design-task';
 import type { SeedRun } from './design-verdict';

@@ -1,8 +1,9 @@
 // Tries the designs of a task, and warns its teacher where passing would not show understanding.
-import type { Design, Scenario } from '../../analysis/comparison/comparison';
-import type { Limit } from '../../analysis/comparison/limit-schema';
-import { checkLimit, limitText, metricOf, worstOf } from '../../analysis/comparison/limits';
-import { joinWithAnd } from '../../base/text/format-list';
+
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { Design, Scenario } from '#simulator/analysis/comparison/comparison.ts';
+import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
+import { checkLimit, limitText, metricOf, worstOf } from '#simulator/analysis/comparison/limits.ts';
 import { type Choices, countDesigns, type DesignTask, designOf, MAX_TRIED_DESIGNS } from './design-task';
 import { type DesignVerdict, type SeedRun, taskSeeds, verdictOf } from './design-verdict';
 

@@ -1,7 +1,8 @@
 // The ready design tasks, and the conversion of a teacher's own scenario into one.
-import type { Scenario } from '../../analysis/comparison/comparison';
-import { addTime, usFromMs } from '../../base/ids';
-import { endOfRun } from '../../lab/runs/run-file';
+
+import { addTime, usFromMs } from '#base/ids.ts';
+import type { Scenario } from '#simulator/analysis/comparison/comparison.ts';
+import { endOfRun } from '#simulator/lab/runs/run-file.ts';
 import { type DesignTask, designTaskSchema } from './design-task';
 import READY_TASKS from './ready-tasks.json' with { type: 'json' };
 

@@ -1,16 +1,17 @@
 // What students read about a design task: its traffic and faults, and the settings that they cannot change.
-import { hasOwnQuorums, type Scenario } from '../../analysis/comparison/comparison';
-import { baseSettingsOf } from '../../analysis/comparison/designs';
-import { groupBy } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { Command, Link } from '../../cluster/conductor/commands/command';
-import { commandText } from '../../lab/runs/command-text';
-import type { Settings } from '../../protocol/settings';
-import { agree, nodesText } from '../../trace/story/statements/wording';
-import { describeLoadPlan } from '../../trace/text/load-text';
-import { designName } from '../../trace/text/shared-text';
-import { countText, labTimeText, timeSpanText } from '../../trace/text/units';
+
+import { groupBy } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { hasOwnQuorums, type Scenario } from '#simulator/analysis/comparison/comparison.ts';
+import { baseSettingsOf } from '#simulator/analysis/comparison/designs.ts';
+import type { Command, Link } from '#simulator/cluster/conductor/commands/command.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
+import { agree, nodesText } from '#simulator/trace/story/statements/wording.ts';
+import { describeLoadPlan } from '#simulator/trace/text/load-text.ts';
+import { designName } from '#simulator/trace/text/shared-text.ts';
+import { countText, labTimeText, timeSpanText } from '#simulator/trace/text/units.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 import { type DesignTask, MAX_BRIEF_CHARACTERS, QUORUM_SETTINGS } from './design-task';
 
 export function fixedSettingsText(task: DesignTask, scenario: Scenario): string {

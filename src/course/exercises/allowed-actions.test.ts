@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { requestId } from '../../base/ids';
+import { requestId } from '#base/ids.ts';
 import { forbiddenReason } from './allowed-actions';
 
 it('an exercise forbids requests that override its quorums', () => {

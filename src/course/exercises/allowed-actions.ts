@@ -1,5 +1,5 @@
 // Decides which commands a student may issue in an exercise.
-import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
+import type { Command, LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
 import type { Action, Exercise } from './exercise';
 
 /** The action that an exercise must allow, or the wording for a command that no exercise can allow. */

@@ -1,8 +1,8 @@
 // Command builders for exercise setups and reference solutions.
-import { labTime, type NodeId, nodeId, requestId, usFromMs } from '../../base/ids';
-import type { Command, Link, LoggedCommand } from '../../cluster/conductor/commands/command';
-import { quorumField, type ReadQuorum, type WriteQuorum } from '../../protocol/quorum-levels';
-import { valueFrom } from '../../protocol/value';
+import { labTime, type NodeId, nodeId, requestId, usFromMs } from '#base/ids.ts';
+import type { Command, Link, LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { quorumField, type ReadQuorum, type WriteQuorum } from '#store/protocol/quorum-levels.ts';
+import { valueFrom } from '#store/protocol/value.ts';
 
 /** A command, or a function that builds a client request from its request number. */
 export type Step = Command | ((number: number) => Command);

@@ -1,13 +1,13 @@
 // An exercise is cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI actions.
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import type { Stage } from '../../base/view-names';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import type { Settings, SettingsInput } from '../../protocol/settings';
-import type { LabEvent } from '../../trace/events/event';
-import type { EventFilter } from '../../trace/events/event-filter';
-import type { TraceLog } from '../../trace/log/trace-log';
-import type { BeatClass } from '../../trace/story/beat';
-import type { ClusterView } from '../../trace/views/views';
+import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
+import type { Stage } from '#base/view-names.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { EventFilter } from '#simulator/trace/events/event-filter.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { BeatClass } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import type { Settings, SettingsInput } from '#store/protocol/settings.ts';
 import type { ExercisePart } from '../parts';
 
 /** The input to a goal: the run so far. */

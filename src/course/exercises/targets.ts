@@ -1,6 +1,6 @@
 // Restricts a goal to a student's assigned key or node, by hiding other keys' and nodes' events from the goal.
-import type { LabEvent } from '../../trace/events/event';
-import type { RequestView } from '../../trace/views/views';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Attempt, Target } from './exercise';
 
 const filterMapEntries = <K, V>(map: ReadonlyMap<K, V>, keep: (value: V, key: K) => boolean): ReadonlyMap<K, V> =>

@@ -2,12 +2,12 @@
 // at the same position in the key's preference list, so renaming the nodes in a solution solves the variant. Saved
 // submissions depend on this derivation: changing it needs a new assignment format version.
 
-import { type NodeId, nodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { pick, randomStream } from '../../base/random';
-import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
-import { ringOf } from '../../lab/settings/ring-queries';
-import type { Settings } from '../../protocol/settings';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { pick, randomStream } from '#base/random.ts';
+import type { Command, LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 import type { Exercise, Goal } from './exercise';
 import { restrictToKey } from './targets';
 

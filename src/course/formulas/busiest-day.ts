@@ -1,9 +1,9 @@
 // Scores a day of shop traffic from its trace. Lesson files of version 5 use it through `score` and the `day` stage.
 
-import type { LabTime } from '../../base/ids';
-import { quantileOf } from '../../base/latency-histogram';
-import { lossTimeOf, lostWrites } from '../../trace/facts/write-fate';
-import type { FactView, RequestView } from '../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import { quantileOf } from '#base/latency-histogram.ts';
+import { lossTimeOf, lostWrites } from '#simulator/trace/facts/write-fate.ts';
+import type { FactView, RequestView } from '#simulator/trace/views/views.ts';
 
 /** A completed request, or the loss of an acknowledged order. */
 export interface DayEntry {

@@ -1,5 +1,5 @@
 // Checks a formula that is expected to be true.
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { evaluate, toBoolean } from './evaluate';
 import { type Expression, parseExpression } from './expression';
 import type { FormulaScope } from './scope';

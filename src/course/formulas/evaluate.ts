@@ -1,14 +1,14 @@
 // Evaluates lesson formulas against an interval of the trace.
 
-import { type NodeId, nodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { preferenceListOf, type Ring, ringOf } from '../../lab/settings/ring-queries';
-import { ownedShares } from '../../protocol/ring/ring';
-import type { LabEvent } from '../../trace/events/event';
-import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
-import { CutMatrix } from '../../trace/views/cut-matrix';
-import type { ClusterView, RequestView } from '../../trace/views/views';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { preferenceListOf, type Ring, ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { countMessage, type Figures, figuresOf } from '#simulator/trace/traffic/figures.ts';
+import { CutMatrix } from '#simulator/trace/views/cut-matrix.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
+import { ownedShares } from '#store/protocol/ring/ring.ts';
 import { scoreDay } from './busiest-day';
 import { type Expression, isEventKind, isViewName } from './expression';
 import { BEGINNING, type Binding, type FormulaScope, viewAtEnd } from './scope';

@@ -1,9 +1,9 @@
 // Parses lesson formulas such as `HintStored(owner = 'n4').count > 1`, and rejects unknown names.
 import jsep from 'jsep';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { EVENT_KINDS } from '../../trace/events/event-class';
-import type { ViewName } from '../../trace/views/views';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { EVENT_KINDS } from '#simulator/trace/events/event-class.ts';
+import type { ViewName } from '#simulator/trace/views/views.ts';
 
 export type Expression =
   | { readonly type: 'Literal'; readonly value: unknown }

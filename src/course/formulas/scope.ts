@@ -1,7 +1,7 @@
 // The scope in which a formula is evaluated: an interval of the trace and the names defined so far.
-import { type LabTime, labTime, type RequestId } from '../../base/ids';
-import type { TraceLog } from '../../trace/log/trace-log';
-import type { ClusterView } from '../../trace/views/views';
+import { type LabTime, labTime, type RequestId } from '#base/ids.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Expression } from './expression';
 
 /**

@@ -1,5 +1,5 @@
 // Parses and fills in text with placeholders, such as `{owners('cart')} keep the cart`. A doubled brace is a literal.
-import { LabError } from '../../base/lab-error';
+import { LabError } from '#base/lab-error.ts';
 import { evaluate } from './evaluate';
 import { type Expression, parseExpression } from './expression';
 import type { FormulaScope } from './scope';

@@ -1,9 +1,9 @@
 // Compares and formats formula values.
 
-import { LabError } from '../../base/lab-error';
-import { joinWithAnd } from '../../base/text/format-list';
-import { tryParseJson } from '../../base/text/json-text';
-import type { ValueSummary } from '../../trace/events/event';
+import { LabError } from '#base/lab-error.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 

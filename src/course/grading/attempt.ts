@@ -1,9 +1,9 @@
 // Evaluates a student's attempt against the exercise goal, on the live trace or by replaying it with another seed.
-import { addTime, type LabTime, labTime, usFromMs } from '../../base/ids';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import { replaySync } from '../../lab/runs/replay-sync';
-import type { Run } from '../../lab/runs/run-file';
-import { TraceLog } from '../../trace/log/trace-log';
+import { addTime, type LabTime, labTime, usFromMs } from '#base/ids.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { replaySync } from '#simulator/lab/runs/replay-sync.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { countMoves } from '../exercises/allowed-actions';
 import type { Attempt, GoalResult } from '../exercises/exercise';
 import { goalMissed, studentRequests } from '../exercises/goals/helpers';

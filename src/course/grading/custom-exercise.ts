@@ -1,11 +1,11 @@
 // An exercise that a teacher defines as data: a setup, the allowed actions, and a formula or a built-in goal.
 import { z } from 'zod';
-import { addTime } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
-import { loggedCommandSchema } from '../../lab/runs/command-schema';
-import { decodeLinkParameter, encodeKeyParameter } from '../../lab/runs/run-link';
+import { addTime } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import { parseFile } from '#base/text/parse-file.ts';
+import { loggedCommandSchema } from '#simulator/lab/runs/command-schema.ts';
+import { decodeLinkParameter, encodeKeyParameter } from '#simulator/lab/runs/run-link.ts';
 import { getExercise } from '../content/exercises/index';
 import { ACTIONS, type Exercise, type Goal } from '../exercises/exercise';
 import { goalMissed, goalReached } from '../exercises/goals/helpers';

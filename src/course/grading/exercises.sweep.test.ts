@@ -1,7 +1,7 @@
 // Checks across many seeds that each reference solution passes and each near miss fails.
 // @module-tag nightly
 import { beforeAll, expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
+import { sweep } from '#base/testing/sweep.ts';
 import { EXERCISES } from '../content/exercises/index';
 import { checkGoalWithSeed, type StudentWork } from './attempt';
 import { prepareGrading } from './grading';

@@ -1,9 +1,9 @@
 // Checks that each exercise is solvable within par (its target number of commands), and that an empty attempt and a
 // near miss fail with useful feedback.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { addTime, usFromMs } from '../../base/ids';
-import { replaySync } from '../../lab/runs/replay-sync';
-import { TraceLog } from '../../trace/log/trace-log';
+import { addTime, usFromMs } from '#base/ids.ts';
+import { replaySync } from '#simulator/lab/runs/replay-sync.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { TWO_TRUTHS } from '../content/exercises/conflicts';
 import { ZOMBIE } from '../content/exercises/failures';
 import { EXERCISES, getExercise } from '../content/exercises/index';

@@ -1,8 +1,8 @@
 // Grades exercise attempts and checks coding exercises in Web Workers.
 
-import { LabError } from '../../base/lab-error';
-import { realClock } from '../../cluster/wall-clock';
-import { connectWorker } from '../../lab/workers/worker-rpc';
+import { LabError } from '#base/lab-error.ts';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import { connectWorker } from '#simulator/lab/workers/worker-rpc.ts';
 import type { CheckStage, CodeCheck } from '../coding/check';
 import type { StudentWork } from './attempt';
 import type { Grade } from './grading';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { addTime, labTime } from '../../base/ids';
-import { replaySync } from '../../lab/runs/replay-sync';
+import { addTime, labTime } from '#base/ids.ts';
+import { replaySync } from '#simulator/lab/runs/replay-sync.ts';
 import { kill, put, scheduleSteps } from '../exercises/commands';
 import { runIncluding } from './attempt';
 import { gradeJob, runFromResultFile } from './grading-job';

@@ -1,11 +1,11 @@
 // Grades one result file by replaying it. Jobs and their outcomes are plain data, so they can be posted to workers.
 
-import type { LabTime } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { randomStream } from '../../base/random';
-import { formatOf } from '../../base/text/parse-file';
-import { prepareReplay } from '../../lab/runs/replay-sync';
-import type { Run } from '../../lab/runs/run-file';
+import type { LabTime } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { randomStream } from '#base/random.ts';
+import { formatOf } from '#base/text/parse-file.ts';
+import { prepareReplay } from '#simulator/lab/runs/replay-sync.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { gradeCode } from '../coding/check';
 import { parseCodeResult } from '../coding/code-result';
 import { buildCodingRun } from '../coding/fault-runs';

@@ -1,5 +1,5 @@
 // Grades an attempt over many seeds, because success on one seed may be luck.
-import { loadMergeCompiler } from '../../cluster/node/custom-function/load';
+import { loadMergeCompiler } from '#simulator/cluster/node/custom-function/load.ts';
 import type { GoalResult } from '../exercises/exercise';
 import { checkGoalWithSeed, type StudentWork } from './attempt';
 

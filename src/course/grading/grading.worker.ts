@@ -1,7 +1,7 @@
 // Grades a student's commands or code off the main thread, and posts its progress.
 
-import { assert } from '../../base/assert';
-import { serveWorker } from '../../lab/workers/worker-rpc';
+import { assert } from '#base/assert.ts';
+import { serveWorker } from '#simulator/lab/workers/worker-rpc.ts';
 import { type CheckStage, checkCode } from '../coding/check';
 import { findCodingExercise } from '../content/coding/index';
 import type { StudentWork } from './attempt';

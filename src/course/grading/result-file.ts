@@ -1,10 +1,10 @@
 // The result file that a student submits: the commands and the score, so that a teacher can replay them.
 import { z } from 'zod';
-import { labTime, usFromMs } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
-import { commandToJson, loggedCommandSchema } from '../../lab/runs/command-schema';
+import { labTime, usFromMs } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import { parseFile } from '#base/text/parse-file.ts';
+import { commandToJson, loggedCommandSchema } from '#simulator/lab/runs/command-schema.ts';
 import { forbiddenReason } from '../exercises/allowed-actions';
 import { buildSetupRun, type StudentWork } from './attempt';
 import type { Grade } from './grading';

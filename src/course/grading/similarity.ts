@@ -1,6 +1,6 @@
 // Detects copied attempts by their timing. Identical choices or commands prove nothing, because most exercises have one
 // obvious solution, but two people never click at the same microsecond intervals.
-import { textDigest } from '../../base/sha256';
+import { textDigest } from '#base/sha256.ts';
 import type { StudentWork } from './attempt';
 
 /** Gaps that are multiples of this do not indicate copying, because scripts and a paused lab produce them. */

@@ -1,5 +1,5 @@
 // Verifies that a task is solvable, and not trivially so, by replaying a known solution.
-import { addTime, usFromMs } from '../../base/ids';
+import { addTime, usFromMs } from '#base/ids.ts';
 import { FIND_THE_LIAR } from '../content/exercises/clock-skew';
 import { type ReferenceSolution, SOLUTIONS } from '../content/exercises/solutions';
 import { forbiddenReason } from '../exercises/allowed-actions';

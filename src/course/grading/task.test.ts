@@ -1,7 +1,7 @@
 // Tests exercise links: a teacher's customisations and the errors for invalid links.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { checkGoalWithSeed } from './attempt';
 import { parseResultFile } from './result-file';
 import { parseTaskLink, settingsOf, taskLink } from './task';

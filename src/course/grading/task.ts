@@ -1,8 +1,8 @@
 // A task is an exercise plus the overrides in its link, which may fix settings, limit actions and hide hints.
-import { LabError } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { tryParseJson } from '../../base/text/json-text';
-import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
+import { LabError } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { type Settings, type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { EXERCISES, getExercise } from '../content/exercises/index';
 import { ACTIONS, type Action, type Exercise } from '../exercises/exercise';
 import { createVariant, type Variant } from '../exercises/variant';

@@ -1,6 +1,6 @@
 // Grades submitted results by replaying them, without trusting the scores they claim.
 
-import { groupBy } from '../../base/collections';
+import { groupBy } from '#base/collections.ts';
 import type { JobRunner, Outcome } from './grading-job';
 
 export interface Submission {

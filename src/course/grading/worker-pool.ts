@@ -1,5 +1,5 @@
 // Spreads grading jobs over workers. A job that runs too long or crashes its worker affects only its own outcome.
-import { thrownMessage } from '../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import type { GradingJob, JobRunner, Outcome } from './grading-job';
 
 export const DEFAULT_TIMEOUT_SECONDS = 120;

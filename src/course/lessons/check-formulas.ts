@@ -1,7 +1,7 @@
 // Validates a lesson's formulas and placeholders at load time: each must parse and refer only to names defined earlier.
-import { thrownMessage } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
-import type { RejectAt } from '../../base/text/parse-file';
+import { thrownMessage } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import type { RejectAt } from '#base/text/parse-file.ts';
 import { isReservedName, parseExpression } from '../formulas/expression';
 import { parseTemplate } from '../formulas/template';
 import type { Action } from './lesson-actions';

@@ -1,12 +1,12 @@
 // Converts a logged command to equivalent script steps.
 
-import { assertUnreachable } from '../../base/assert';
-import { omitUndefined } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import type { Command, GivenContext, Link, RequestCommand } from '../../cluster/conductor/commands/command';
-import { linksAcrossGroups, selectLinks } from '../../lab/api/arguments';
-import type { Json } from '../../protocol/value';
+import { assertUnreachable } from '#base/assert.ts';
+import { omitUndefined } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { Command, GivenContext, Link, RequestCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { linksAcrossGroups, selectLinks } from '#simulator/lab/api/arguments.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { escapeTemplate } from '../formulas/template';
 
 const FILES = { wal: 'log', manifest: 'manifest', sst: 'table' } as const;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { keyLocations } from './key-locations';
 
 it('marks only the keys that a join moved, and not those written to the new node afterwards', async () => {

@@ -1,7 +1,7 @@
 // The node that holds each key, and whether the latest ring change moved it, for a lesson's `keys` stage.
-import { ringOf } from '../../lab/settings/ring-queries';
-import type { Settings } from '../../protocol/settings';
-import type { ClusterView } from '../../trace/views/views';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 
 /** `hash` is the key's token on a numbered ring, and otherwise its last two digits. */
 export function keyLocations(view: ClusterView, config: Settings) {

@@ -2,10 +2,10 @@
 // `let`, `repeat`, `each` and `stopIf`.
 
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
-import { pathText } from '../../base/text/locator';
-import { type RejectAt, validate } from '../../base/text/parse-file';
-import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
+import { exactObject } from '#base/text/exact-object.ts';
+import { pathText } from '#base/text/locator.ts';
+import { type RejectAt, validate } from '#base/text/parse-file.ts';
+import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 
 export const MAX_REPEATS = 1000;
 

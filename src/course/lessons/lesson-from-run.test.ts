@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { captureRun } from '../../lab/runs/run-file';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
 import { validateLesson } from './lesson';
 import { lessonFromRun } from './lesson-from-run';
 import { narrateLesson } from './narrate-lesson';

@@ -1,11 +1,11 @@
 // Drafts a lesson from a recorded run: one step for each action, with starter text for the author to edit.
 
-import { type RequestId, requestId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import type { Command, GivenContext, LoggedCommand } from '../../cluster/conductor/commands/command';
-import { commandText } from '../../lab/runs/command-text';
-import { type Run, runToJson } from '../../lab/runs/run-file';
-import type { ClusterView } from '../../trace/views/views';
+import { type RequestId, requestId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { Command, GivenContext, LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
+import { type Run, runToJson } from '#simulator/lab/runs/run-file.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { escapeTemplate } from '../formulas/template';
 import { commandToSteps } from './command-to-steps';
 import {

@@ -1,8 +1,8 @@
 // The lesson file schema. Each step has actions, explanatory text and claims that must hold for that text to be true.
 // See docs/lessons.md.
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
-import { STAGES } from '../../base/view-names';
+import { exactObject } from '#base/text/exact-object.ts';
+import { STAGES } from '#base/view-names.ts';
 import { problemOptionsSchema } from '../problems/problem-options';
 import type { Action } from './lesson-actions';
 import { stepResultSchema } from './step-result';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { LONG_WORK_EXCHANGES, longWorkWarning } from '../../lab/runs/replay-work';
+import { LONG_WORK_EXCHANGES, longWorkWarning } from '#simulator/lab/runs/replay-work.ts';
 import { parseLesson } from './lesson';
 import { workOfLesson } from './lesson-work';
 

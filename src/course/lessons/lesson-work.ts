@@ -1,6 +1,6 @@
 // Estimates the work of preparing a lesson without playing it. A wait for a condition has no known length, and is left out.
-import type { Work } from '../../lab/runs/replay-work';
-import { type RepeatedStep, workOfSteps } from '../../lab/scripts/script-work';
+import type { Work } from '#simulator/lab/runs/replay-work.ts';
+import { type RepeatedStep, workOfSteps } from '#simulator/lab/scripts/script-work.ts';
 import type { Lesson } from './lesson';
 import type { Action } from './lesson-actions';
 import { sceneConfig, sceneRange } from './scene-config';

@@ -1,12 +1,12 @@
 // Parses and validates a lesson before it runs. Errors give the line and the violated rule.
 
-import { limitError } from '../../analysis/comparison/limits';
-import { thrownMessage } from '../../base/lab-error';
-import { didYouMean } from '../../base/text/did-you-mean';
-import { parseJsonFile } from '../../base/text/json-text';
-import { type PathLocator, pathText } from '../../base/text/locator';
-import { createErrorThrower, type RejectAt, validate } from '../../base/text/parse-file';
-import { settingsFrom } from '../../protocol/settings';
+import { thrownMessage } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
+import { parseJsonFile } from '#base/text/json-text.ts';
+import { type PathLocator, pathText } from '#base/text/locator.ts';
+import { createErrorThrower, type RejectAt, validate } from '#base/text/parse-file.ts';
+import { limitError } from '#simulator/analysis/comparison/limits.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { EXERCISES } from '../content/exercises';
 import { escapeTemplate } from '../formulas/template';
 import { checkFormulas } from './check-formulas';

@@ -1,18 +1,18 @@
 // Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
 // its claims. The page later replays the same run on Web Workers.
 
-import { addTime, type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { type PathLocator, pathText } from '../../base/text/locator';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import type { TimedCaption } from '../../lab/playback/lesson-tempo';
-import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
-import { settingsFrom } from '../../protocol/settings';
-import { ITEM_SEPARATOR } from '../../trace/facts/item-changes';
-import { wordCount } from '../../trace/story/statements/wording';
-import { isDecisive, isOneOf, type Kinds } from '../../trace/story/step-kinds';
-import { beatsOf } from '../../trace/story/story';
+import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { type PathLocator, pathText } from '#base/text/locator.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import type { TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';
+import { captureRun, type Run, type RunSelection } from '#simulator/lab/runs/run-file.ts';
+import { ITEM_SEPARATOR } from '#simulator/trace/facts/item-changes.ts';
+import { wordCount } from '#simulator/trace/story/statements/wording.ts';
+import { isDecisive, isOneOf, type Kinds } from '#simulator/trace/story/step-kinds.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { checkClaim, holds } from '../formulas/claims';
 import { type FormulaScope, viewAtEnd } from '../formulas/scope';
 import { interpolate } from '../formulas/template';

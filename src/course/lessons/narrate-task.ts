@@ -1,9 +1,9 @@
 // Fills in the text of a step in which the learner acts, and judges the learner's moves from the trace.
 
-import { checkLimit } from '../../analysis/comparison/limits';
-import { addTime, type LabTime } from '../../base/ids';
-import type { Figures } from '../../trace/traffic/figures';
-import { datacentersIn } from '../../trace/traffic/outcomes';
+import { addTime, type LabTime } from '#base/ids.ts';
+import { checkLimit } from '#simulator/analysis/comparison/limits.ts';
+import type { Figures } from '#simulator/trace/traffic/figures.ts';
+import { datacentersIn } from '#simulator/trace/traffic/outcomes.ts';
 import { getExercise } from '../content/exercises';
 import type { GoalResult } from '../exercises/exercise';
 import { holds } from '../formulas/claims';

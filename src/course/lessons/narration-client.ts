@@ -1,5 +1,5 @@
 // Prepares a lesson's narration in a Web Worker.
-import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
+import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { Narrator, PreparedLesson } from './narration.worker';
 
 export type { PreparedLesson } from './narration.worker';

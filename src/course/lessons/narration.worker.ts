@@ -1,12 +1,12 @@
 // Web Worker that plays and narrates a lesson, or plays a script. That work would block the main thread for too long.
 
-import { meterLabTime } from '../../base/time-meter';
-import { create } from '../../lab/node-lab';
-import { labTimeReachedText, longWorkWarning, type Work } from '../../lab/runs/replay-work';
-import { captureRun, type Run } from '../../lab/runs/run-file';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import { workOfScript } from '../../lab/scripts/script-work';
-import { serveWorker } from '../../lab/workers/worker-rpc';
+import { meterLabTime } from '#base/time-meter.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { labTimeReachedText, longWorkWarning, type Work } from '#simulator/lab/runs/replay-work.ts';
+import { captureRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { workOfScript } from '#simulator/lab/scripts/script-work.ts';
+import { serveWorker } from '#simulator/lab/workers/worker-rpc.ts';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
 import { workOfLesson } from './lesson-work';

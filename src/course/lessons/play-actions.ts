@@ -1,10 +1,10 @@
 // Runs a lesson's actions on an in-process lab, and records the request and variable names that they define.
 
-import { type LabTime, labTime, nodeId, requestId } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { runStep, sendRequestStep } from '../../lab/scripts/script';
-import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
+import { type LabTime, labTime, nodeId, requestId } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { runStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
+import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 import { holds } from '../formulas/claims';
 import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';

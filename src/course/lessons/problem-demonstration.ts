@@ -1,5 +1,5 @@
 // Turns a problem into a lesson, in which a real cluster plays its answer.
-import { truncateMiddle } from '../../base/text/truncate';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { unbroken } from '../problems/answers';
 import type { Problem, ProblemKind } from '../problems/problem';
 import { LESSON_FORMAT, LESSON_VERSION } from './lesson-schema';

@@ -1,7 +1,7 @@
 // Plays a draft to find what its requests return, and the mistakes that only a run shows.
 
-import { LabError, thrownMessage } from '../../base/lab-error';
-import type { Run } from '../../lab/runs/run-file';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { validateLesson } from './lesson';
 import type { LessonFile } from './lesson-schema';
 import { type NarratedStep, narrateLesson } from './narrate-lesson';

@@ -1,5 +1,5 @@
 // Divides a lesson into scenes, each on a new cluster, and computes a scene's settings from the learner's controls.
-import { TraceLog } from '../../trace/log/trace-log';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { BEGINNING, type Binding } from '../formulas/scope';
 import { interpolateDeep } from '../formulas/template';
 import type { Lesson } from './lesson-schema';

@@ -2,10 +2,10 @@
 // editor shows it to the author, and a prediction records the result for which its answer was ticked.
 
 import { z } from 'zod';
-import { omitUndefined } from '../../base/collections';
-import { exactObject } from '../../base/text/exact-object';
-import { countText } from '../../trace/text/units';
-import type { RequestView } from '../../trace/views/views';
+import { omitUndefined } from '#base/collections.ts';
+import { exactObject } from '#base/text/exact-object.ts';
+import { countText } from '#simulator/trace/text/units.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { type FormulaScope, viewAtEnd } from '../formulas/scope';
 import { formatForLesson } from '../formulas/values';
 

@@ -1,8 +1,8 @@
 // The schema of a step in which the learner acts: its controls, its goal and its feedback. See docs/lessons.md.
 
 import { z } from 'zod';
-import { limitsSchema } from '../../analysis/comparison/limit-schema';
-import { exactObject } from '../../base/text/exact-object';
+import { exactObject } from '#base/text/exact-object.ts';
+import { limitsSchema } from '#simulator/analysis/comparison/limit-schema.ts';
 import type { Action } from './lesson-actions';
 
 /** The most moves in one attempt. Every move replays the earlier ones. */

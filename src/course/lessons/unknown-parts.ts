@@ -1,6 +1,6 @@
 // Finds misspelt names in `hide` and `highlight`. They are only warnings, because such files have always opened.
 
-import { didYouMean, suggestWord } from '../../base/text/did-you-mean';
+import { didYouMean, suggestWord } from '#base/text/did-you-mean.ts';
 import { DIAGRAM_PARTS, PART_PREFIXES } from '../parts';
 import type { NarratedStep } from './narrate-lesson';
 

@@ -1,6 +1,6 @@
 // Reads typed answers leniently, and writes them back in one notation.
-import { assertUnreachable } from '../../base/assert';
-import type { TokenRange } from '../../protocol/ring/chosen-tokens';
+import { assertUnreachable } from '#base/assert.ts';
+import type { TokenRange } from '#store/protocol/ring/chosen-tokens.ts';
 
 /** An answer in canonical form: names, `A:2` for a clock entry, or `lamp→D` for a pair. Sorted unless order matters. */
 export type Values = readonly string[];

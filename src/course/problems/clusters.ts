@@ -1,7 +1,7 @@
 // Builds the rings and cluster settings that problems share.
-import { pick, type RandomStream } from '../../base/random';
-import type { TokenRange } from '../../protocol/ring/chosen-tokens';
-import type { SettingsInput } from '../../protocol/settings';
+import { pick, type RandomStream } from '#base/random.ts';
+import type { TokenRange } from '#store/protocol/ring/chosen-tokens.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import type { RingKey, RingNode } from './form-fields';
 import type { RingFigure } from './problem';
 

@@ -1,5 +1,5 @@
 // Describes a problem's figure in plain text, with every given that the drawing has.
-import { assertUnreachable } from '../../base/assert';
+import { assertUnreachable } from '#base/assert.ts';
 import type { Figure, RingFigure, TreeFigure } from './problem';
 
 export function figureText(figure: Figure): string {

@@ -1,5 +1,5 @@
 // The fields of “Use my own numbers” that several kinds of problem share.
-import type { TokenRange } from '../../protocol/ring/chosen-tokens';
+import type { TokenRange } from '#store/protocol/ring/chosen-tokens.ts';
 import { check, type FormField } from './problem';
 
 const MAX_NAMES = 12;

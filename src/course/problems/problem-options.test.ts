@@ -1,7 +1,7 @@
 // Generator versions, and the ways in which a teacher adapts a problem.
 import { expect, it } from 'vitest';
-import { createRing } from '../../protocol/ring/ring';
-import { settingsFrom } from '../../protocol/settings';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { ringConfig, upTo } from './clusters';
 import { getProblemKind, getProblemVersion, PROBLEM_KINDS } from './kinds/index';
 import { MOVED_KEYS } from './kinds/moved-keys/kind';

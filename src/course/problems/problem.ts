@@ -1,8 +1,8 @@
 // A short-answer problem as plain data, and the definition of a kind of problem. See docs/exercises.md.
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { type RandomStream, randomStream } from '../../base/random';
-import type { TokenRange } from '../../protocol/ring/chosen-tokens';
-import type { SettingsInput } from '../../protocol/settings';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { type RandomStream, randomStream } from '#base/random.ts';
+import type { TokenRange } from '#store/protocol/ring/chosen-tokens.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import type { ChapterName } from '../content/lessons/chapters';
 import type { AnswerFormat, Values } from './answers';
 import type { ProblemOptions } from './problem-options';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '../../base/collections';
-import { sweep } from '../../base/testing/sweep';
+import { groupBy } from '#base/collections.ts';
+import { sweep } from '#base/testing/sweep.ts';
 import { PROBLEM_KINDS } from './kinds/index';
 import { answersOfCluster } from './testing/cluster-answers';
 import { NAIVE_SOLVERS } from './testing/naive-solvers';

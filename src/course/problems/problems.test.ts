@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hexOf, utf8 } from '../../base/bytes';
-import { sha256Of } from '../../base/sha256';
+import { hexOf, utf8 } from '#base/bytes.ts';
+import { sha256Of } from '#base/sha256.ts';
 import { validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
 import { demonstrationOf } from '../lessons/problem-demonstration';

@@ -1,7 +1,7 @@
 // Every replica in a running cluster, and what the latest join or leave did to it, for a lesson's `replicas` stage.
-import { ringOf } from '../../lab/settings/ring-queries';
-import type { Settings } from '../../protocol/settings';
-import type { ClusterView } from '../../trace/views/views';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 import type { RingFigure } from './problem';
 
 export interface PlacedReplica {

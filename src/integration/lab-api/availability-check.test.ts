@@ -1,16 +1,16 @@
 // The availability check on real runs: each cause of a failure, and the faults that must not excuse one.
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { failedRequests } from '../../checks/availability/failed-requests';
-import { checkRun } from '../../checks/check-registry';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { FailureCause } from '../../checks/trace-model/check-reasons';
-import { runFromTrace } from '../../checks/trace-model/run';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
-import type { LabEvent } from '../../trace/events/event';
+import { nodeId } from '#base/ids.ts';
+import { failedRequests } from '#simulator/checks/availability/failed-requests.ts';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { FailureCause } from '#simulator/checks/trace-model/check-reasons.ts';
+import { runFromTrace } from '#simulator/checks/trace-model/run.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { orderedRing } from '../testing/queries';
 
 type Step = (lab: ObservableLab) => Promise<unknown>;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { createRing } from '../../protocol/ring/ring';
-import { settingsFrom } from '../../protocol/settings';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 
 const CONFIG = {
   nodes: [

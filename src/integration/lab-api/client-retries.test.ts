@@ -1,11 +1,11 @@
 // Clients that wait, give up and try again.
 import { expect, it } from 'vitest';
-import { requestId } from '../../base/ids';
-import { checkLab, formatCheckReport } from '../../lab/guarantees/check-report';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { computeLoadResult } from '../../trace/projections/load-metrics';
-import { beatsOf } from '../../trace/story/story';
+import { requestId } from '#base/ids.ts';
+import { checkLab, formatCheckReport } from '#simulator/lab/guarantees/check-report.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { computeLoadResult } from '#simulator/trace/projections/load-metrics.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 
 const READS = { perSecond: 40, reads: 1, keys: 5, durationMs: 600 };
 

@@ -1,9 +1,9 @@
 // Tests named clients: their programs run concurrently in lab time, and each put supersedes what its own client has
 // read (rules 8, 9).
 import { describe, expect, it } from 'vitest';
-import { realClock } from '../../cluster/wall-clock';
-import type { Lab, ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { Lab, ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { threePrograms } from '../testing/programs';
 
 const SEED = 5;

@@ -1,10 +1,10 @@
 // Tests async functions that call the lab concurrently without using named clients.
 import { describe, expect, it } from 'vitest';
-import { realClock } from '../../cluster/wall-clock';
-import { ConductorService } from '../../lab/conductor-client/conductor-service';
-import { createInProcessExecutor } from '../../lab/conductor-client/in-process';
-import { RingLab } from '../../lab/facade/ring-lab';
-import { settingsFrom } from '../../protocol/settings';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
+import { createInProcessExecutor } from '#simulator/lab/conductor-client/in-process.ts';
+import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { manyCallers } from '../testing/programs';
 
 /** Creates a lab whose wall clock advances by `msPerRead` on every read, to simulate machine speed. */

@@ -3,10 +3,10 @@
 import { ClassicLevel } from 'classic-level';
 import { unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { toBase64 } from '../../base/base64';
-import { create as createLab } from '../../lab/node-lab';
-import { runScript, validateScript } from '../../lab/scripts/script';
-import { inDirectory } from '../../storage/testing/level-files';
+import { toBase64 } from '#base/base64.ts';
+import { create as createLab } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
+import { inDirectory } from '#store/storage/testing/level-files.ts';
 
 const CONFIG = { nodes: 3, memtableBytes: 512 } as const;
 
@@ -182,7 +182,7 @@ const inFolder = (folder: string, files: Record<string, Uint8Array>): Record<str
 
 /** Builds a LevelDB directory that no Ringside node wrote. */
 async function foreignFiles(records: Record<string, string>): Promise<[string, Uint8Array][]> {
-  const { readDirectory } = await import('../../storage/testing/level-files');
+  const { readDirectory } = await import('#store/storage/testing/level-files.ts');
   return inDirectory([], async (path) => {
     const level = new ClassicLevel(path);
     await level.open();

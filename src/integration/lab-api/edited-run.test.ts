@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { replay } from '../../lab/node-lab';
-import { parseRun } from '../../lab/runs/run-file';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
 
 it.each([[['n2']], [['n9', 'n9']]])('rejects a run that adds a member again: %j', async (ids) => {
   const commands = ids.map((id) => ({

@@ -3,15 +3,15 @@
 // availability-check.test.ts has the pairs for failed requests.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { checkRun, explainedVerdicts, requiredVerdicts } from '../../checks/check-registry';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { CheckReason } from '../../checks/trace-model/check-reasons';
-import { runFromTrace } from '../../checks/trace-model/run';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
-import type { EventOf, LabEvent } from '../../trace/events/event';
+import { checkRun, explainedVerdicts, requiredVerdicts } from '#simulator/checks/check-registry.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { CheckReason } from '#simulator/checks/trace-model/check-reasons.ts';
+import { runFromTrace } from '#simulator/checks/trace-model/run.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { EventOf, LabEvent } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { orderedRing } from '../testing/queries';
 
 type Events = readonly LabEvent[];

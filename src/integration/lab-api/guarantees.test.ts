@@ -1,12 +1,12 @@
 // Checks the guarantees on arbitrary prefixes of a trace: in-flight work must never be reported as a violation.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { checkRun } from '../../checks/check-registry';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const CONFIGS: readonly SettingsInput[] = [{}, { consistency: 'cp' }, { antiEntropy: false }, { conflicts: 'merge' }];

@@ -1,10 +1,10 @@
 // Tests that whenIdle waits for deliverable hints and ignores undeliverable ones (rule 26).
 import { describe, expect, it } from 'vitest';
-import { realClock } from '../../cluster/wall-clock';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { settingsFrom } from '../../protocol/settings';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 
 const KEY = 'cart';
 const [COORDINATOR = 'n1', OWNER = 'n2'] = preferenceListOf(settingsFrom({}), KEY);

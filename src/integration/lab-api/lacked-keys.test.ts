@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
-import { countLackedKeys } from '../../trace/facts/datacenters';
+import { create } from '#simulator/lab/node-lab.ts';
+import { countLackedKeys } from '#simulator/trace/facts/datacenters.ts';
 
 const DCS = ['us', 'eu'];
 const nodes = DCS.flatMap((dc) => [1, 2].map((i) => ({ id: `${dc}${i}`, dc })));

@@ -1,12 +1,12 @@
 // Tests generated load: its metrics, its trace events and deterministic replay.
 import { describe, expect, it } from 'vitest';
-import { checkRun } from '../../checks/check-registry';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { Lab } from '../../lab/api/lab-api';
-import type { LoadOptions } from '../../lab/api/load-options';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import type { LoadOptions } from '#simulator/lab/api/load-options.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 
 const LOAD: LoadOptions = { clients: 5, durationMs: 600, keys: 10, skew: 'zipf', valueBytes: 30 };
 

@@ -1,10 +1,10 @@
 // Tests manual faults on single messages: they are traced, replay exactly, and affect the protocol only through what is
 // delivered.
 import { describe, expect, it } from 'vitest';
-import type { Lab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { injectMessageFaults, nextMessage } from '../testing/message-faults';
 
 async function pausedPut(): Promise<Lab> {

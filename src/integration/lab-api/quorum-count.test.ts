@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
 
 it('an acknowledgement does not count once the quorum is met, although the response is still on its way', async () => {
   const { script } = parseScript(readFileSync(fixturePath('requests/late-fallback-counted.json'), 'utf8'));

@@ -1,10 +1,10 @@
 // Clients that live in a region, and what the story says about a region that was away.
 import { expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { PAGE_THREE_REGIONS } from '../../lab/settings/region-presets';
-import { beatsOf } from '../../trace/story/story';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { PAGE_THREE_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 
 const LOCAL = { r: 'local_quorum', w: 'local_quorum' } as const;
 const LOAD = { perSecond: 20, keys: 5, durationMs: 1500, ...LOCAL };

@@ -1,16 +1,16 @@
 // Loads that fail over and run until stopped, and what the traffic view and the story make of them.
 import { describe, expect, it } from 'vitest';
-import type { Lab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { branchOf } from '../../lab/runs/branch';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { TraceLog } from '../../trace/log/trace-log';
-import { beatsOfRequest } from '../../trace/story/single-request';
-import { mainFact, namePeriod } from '../../trace/story/statements/traffic-text';
-import { beatsOf } from '../../trace/story/story';
-import { addTotals, kindOfMark, NO_TOTALS } from '../../trace/traffic/outcomes';
-import { whyRequest } from '../../trace/why/why';
-import { answerLines } from '../../trace/why/why-text';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { branchOf } from '#simulator/lab/runs/branch.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { beatsOfRequest } from '#simulator/trace/story/single-request.ts';
+import { mainFact, namePeriod } from '#simulator/trace/story/statements/traffic-text.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { addTotals, kindOfMark, NO_TOTALS } from '#simulator/trace/traffic/outcomes.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines } from '#simulator/trace/why/why-text.ts';
 import { Sessions } from '../testing/sessions';
 
 const TRAFFIC = { perSecond: 20, keys: 8, valueBytes: 0, failover: true, untilStopped: true };

@@ -2,17 +2,17 @@
 // `npx vitest run --project sweep views-match-disks -t 'seed 17$'`.
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { labTime, type NodeId } from '../../base/ids';
-import { expectSync, runSteps } from '../../base/maybe-promise';
-import { randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
-import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
-import { NodeStorage } from '../../cluster/node/node-storage';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { decodeHint, decodeSet, parseRecordKey } from '../../protocol/records';
-import type { VersionSet } from '../../protocol/versions/version-set';
-import { versionId } from '../../trace/events/causality';
+import { labTime, type NodeId } from '#base/ids.ts';
+import { expectSync, runSteps } from '#base/maybe-promise.ts';
+import { randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { diskFromFiles, openEngineSync } from '#simulator/cluster/conductor/disk-images/leveldb-files.ts';
+import { NodeStorage } from '#simulator/cluster/node/node-storage.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { decodeHint, decodeSet, parseRecordKey } from '#store/protocol/records.ts';
+import type { VersionSet } from '#store/protocol/versions/version-set.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const idsOf = ({ siblings }: VersionSet): string => siblings.map(({ dot }) => versionId(dot)).join(' ');

@@ -1,8 +1,8 @@
 // A `cp` node that is wiped while joining loses the writes that it acknowledged for its new ranges. It must rebuild
 // those ranges, although it does not own them yet (rules 18, 31, 32).
 import { expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const CONFIG = { consistency: 'cp', nodes: 3, readRepair: false, antiEntropy: false } as const;
 const SLOW = { latency: { minMs: 3000, maxMs: 3000 } };

@@ -1,10 +1,10 @@
 // A `cp` node that has lost data could make a read quorum miss an acknowledged write. It therefore serves no reads and
 // creates no versions until it is rebuilt from the other home replicas (rules 18, 31, 37).
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { violationsOf } from '../testing/queries';
 
 const CONFIG: SettingsInput = { consistency: 'cp', readRepair: false, antiEntropy: false };

@@ -2,11 +2,11 @@
 // replicas agree.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { checkRun } from '../../checks/check-registry';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { eventsOf, holdersOf } from '../testing/queries';
 
 const violationsOf = (lab: ObservableLab): string[] =>

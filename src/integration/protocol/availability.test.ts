@@ -1,6 +1,6 @@
 // Requests that must succeed because their entry node can reach enough working nodes.
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { eventsOf, orderedRing, violationsOf } from '../testing/queries';
 
 it('the coordinator of a read stands in for a home replica that times out (rule 17)', async () => {

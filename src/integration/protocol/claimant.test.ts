@@ -1,11 +1,11 @@
 // Tests the claimant, the single node that may change the ring, when it is unreachable or has lost its disk (rules 18,
 // 31, 33).
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
+import type { NodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { createPopulatedLab, expectAllKeys } from '../testing/populated-lab';
 import { membersOf } from '../testing/queries';
 

@@ -3,9 +3,9 @@
 // `npx vitest run --project sweep protocol/cp-changes.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import { create } from '../../lab/node-lab';
+import { sweep } from '#base/testing/sweep.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const SEEDS = sweep({ whole: 100, sample: 6 });

@@ -1,8 +1,8 @@
 // Tests custom merge functions: how they are passed and saved in a run, and what happens when they fail.
 import { expect, it } from 'vitest';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import type { SettingsInput } from '../../protocol/settings';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 const keepLongest = (_base: unknown, siblings: readonly string[][]) => {
   const byLength = (a: readonly string[], b: readonly string[]) => b.length - a.length;

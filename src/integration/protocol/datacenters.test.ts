@@ -1,14 +1,14 @@
 // Tests clusters that span datacenters through the Lab API.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, type Run, serialiseRun } from '../../lab/runs/run-file';
-import { decodeRunLink, encodeRunLink } from '../../lab/runs/run-link';
-import { runScript, validateScript } from '../../lab/scripts/script';
-import { THREE_REGIONS, TWO_REGIONS } from '../../lab/settings/region-presets';
-import { ringOf } from '../../lab/settings/ring-queries';
-import type { QuorumLevel } from '../../protocol/quorum-levels';
-import { settingsFrom } from '../../protocol/settings';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, type Run, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
+import { THREE_REGIONS, TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { QuorumLevel } from '#store/protocol/quorum-levels.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { eventsOf, extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
 import { Sessions } from '../testing/sessions';
 

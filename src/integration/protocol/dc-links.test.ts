@@ -1,10 +1,10 @@
 // Tests datacenters at unequal distances, and large clusters with datacenters (rule 43).
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { ringOf } from '../../lab/settings/ring-queries';
-import { type SettingsInput, settingsFrom } from '../../protocol/settings';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { eventsOf, violationsOf } from '../testing/queries';
 
 const REGIONS = ['us', 'eu', 'asia'] as const;

@@ -1,6 +1,6 @@
 // Ring changes must finish even if some nodes never return (rules 32, 33).
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { createPopulatedLab, expectAllKeys } from '../testing/populated-lab';
 import { eventsOf, membersOf } from '../testing/queries';
 

@@ -3,11 +3,11 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { checkLab } from '../../lab/guarantees/check-report';
-import { create } from '../../lab/node-lab';
-import { runScript, validateScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
 
 const WINDOW: SettingsInput = { hintWindowMs: 20_000, antiEntropy: false };

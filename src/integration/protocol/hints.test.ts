@@ -1,8 +1,8 @@
 // Tests hint placement, limits and durability (rules 17, 26). Expiry is tested in hint-window.test.ts.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { extendedPreferenceList, holdersOf } from '../testing/queries';
 
 /** Returns keys with the same extended preference list as `key 0`. */

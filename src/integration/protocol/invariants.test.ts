@@ -1,8 +1,8 @@
 // A broken invariant must stop one node visibly and leave its data alone. A user's mistake must not break one.
 import { afterEach, expect, it, vi } from 'vitest';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { CompactionJob } from '../../storage/compaction/compaction-job';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { CompactionJob } from '#store/storage/compaction/compaction-job.ts';
 import { eventsOf } from '../testing/queries';
 
 afterEach(() => vi.restoreAllMocks());

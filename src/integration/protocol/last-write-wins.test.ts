@@ -1,9 +1,9 @@
 // Negative test for `acknowledged-writes-present`: last-write-wins loses an acknowledged write, and the check must
 // detect it.
 import { describe, expect, it } from 'vitest';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import type { Verdict } from '../../checks/trace-model/verdict';
-import { create } from '../../lab/node-lab';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import type { Verdict } from '#simulator/checks/trace-model/verdict.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { nextMessage } from '../testing/message-faults';
 import { extendedPreferenceList } from '../testing/queries';
 

@@ -1,9 +1,9 @@
 // Rule 17: `ap` does not guarantee linearizability, and the checker finds the violations.
 import { describe, expect, it } from 'vitest';
-import { checkRun } from '../../checks/check-registry';
-import type { Verdict } from '../../checks/trace-model/verdict';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import type { Verdict } from '#simulator/checks/trace-model/verdict.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const SIDES = [
   ['n1', 'n2'],

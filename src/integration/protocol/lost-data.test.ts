@@ -2,15 +2,15 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { checkLab, formatCheckReport } from '../../lab/guarantees/check-report';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
-import type { LabEvent } from '../../trace/events/event';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { checkLab, formatCheckReport } from '#simulator/lab/guarantees/check-report.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { eventsOf, membersOf, violationsOf } from '../testing/queries';
 
 /** Plays a case, or only its steps before index `end`. */

@@ -3,10 +3,10 @@
 // @module-tag nightly
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../base/ids';
-import { thirdPartyPath } from '../../base/testing/fixtures';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import type { NodeId } from '#base/ids.ts';
+import { thirdPartyPath } from '#base/testing/fixtures.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { eventsOf, violationsOf } from '../testing/queries';
 
 const NODES = 100;

@@ -3,11 +3,11 @@
 // `npx vitest run --project sweep protocol/merge.sweep -t 'seed 17$'`.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { type RandomStream, randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import { type RandomStream, randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 
 const SEEDS = sweep({ whole: 60, sample: 6 });
 const STEPS = 40;

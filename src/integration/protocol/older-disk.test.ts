@@ -2,9 +2,9 @@
 // long as a home replica remembers the purge.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { eventsOf, extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
 
 const CONFIG: SettingsInput = { nodes: 3, tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000 };

@@ -4,12 +4,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { randomStream } from '../../base/random';
-import { thirdPartyPath } from '../../base/testing/fixtures';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { LabEvent } from '../../trace/events/event';
+import { randomStream } from '#base/random.ts';
+import { thirdPartyPath } from '#base/testing/fixtures.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 
 const FOLDER = thirdPartyPath('vectors');
 

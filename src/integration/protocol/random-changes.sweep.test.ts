@@ -3,10 +3,10 @@
 // `npx vitest run --project sweep protocol/random-changes.sweep -t 'seed 17$'`.
 // @module-tag nightly
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
+import { sweep } from '#base/testing/sweep.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const SEEDS = sweep({ whole: 100, sample: 6 });

@@ -1,9 +1,9 @@
 // Rule 18: whatever a `cp` response shows or acknowledges, later reads must find.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
-import type { MessageKind } from '../../trace/events/event';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { nextMessage } from '../testing/message-faults';
 import { eventsOf, violationsOf } from '../testing/queries';
 

@@ -1,12 +1,12 @@
 // Tests per-request r, w, pr and pw through the Lab API.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { checkRun } from '../../checks/check-registry';
-import type { GetOptions } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import type { LabEvent } from '../../trace/events/event';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import type { GetOptions } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { eventsOf, extendedPreferenceList, holdersOf, violationsOf } from '../testing/queries';
 
 const NO_REPAIR = { nodes: 3, readRepair: false, antiEntropy: false };

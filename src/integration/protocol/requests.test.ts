@@ -1,9 +1,9 @@
 // Tests request behaviour that the scripted transcript tests cannot express: concurrent requests, and events that must
 // not occur.
 import { describe, expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
-import { validateRun } from '../../lab/runs/run-file';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
+import { create } from '#simulator/lab/node-lab.ts';
+import { validateRun } from '#simulator/lab/runs/run-file.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { extendedPreferenceList } from '../testing/queries';
 
 describe('concurrent writes to one key (rule 12)', () => {

@@ -1,8 +1,8 @@
 // Tests that deleted values do not reappear unnoticed when nodes leave, restart or return (rules 28, 32).
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { eventsOf, holdersOf } from '../testing/queries';
 
 async function deleteAll(lab: ObservableLab, keys: readonly string[]): Promise<void> {

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
-import { runScript, validateScript } from '../../lab/scripts/script';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
 
 interface RiakResponse {
   readonly ok?: boolean;

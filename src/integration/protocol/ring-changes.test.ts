@@ -1,11 +1,11 @@
 // Scripted tests of nodes joining, leaving and being replaced (rules 5, 18, 32, 33): invalid changes are rejected and
 // no data is lost.
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../base/ids';
-import type { OperationResult } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
+import type { NodeId } from '#base/ids.ts';
+import type { OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { createPopulatedLab, expectAllKeys } from '../testing/populated-lab';
 import { membersOf, violationsOf } from '../testing/queries';
 

@@ -1,8 +1,8 @@
 // Rule 33: without a majority, the lab appoints a claimant. A ring version never has two contents.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import { createPopulatedLab, expectAllKeys } from '../testing/populated-lab';
 import { eventsOf, membersOf } from '../testing/queries';
 import { Sessions } from '../testing/sessions';

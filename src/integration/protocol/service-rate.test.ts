@@ -1,11 +1,11 @@
 // Nodes with a limited service rate: throughput, load shedding, and growth as the cure.
 
 import { describe, expect, it } from 'vitest';
-import { isOverload } from '../../base/reasons';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import { type SettingsInput, settingsFrom } from '../../protocol/settings';
-import { beatsOf } from '../../trace/story/story';
+import { isOverload } from '#base/reasons.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { eventsOf, extendedPreferenceList, membersOf, violationsOf } from '../testing/queries';
 
 const RATE = 20;

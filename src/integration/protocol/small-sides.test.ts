@@ -1,7 +1,7 @@
 // A few nodes that are cut off from a large cluster must find each other and keep serving requests (rule 48).
 import { expect, it } from 'vitest';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { eventsOf, orderedRing, violationsOf } from '../testing/queries';
 
 const LONG = { tags: 'long' };

@@ -1,10 +1,10 @@
 // Whole-cluster tests of tombstone purging (rule 28): when it happens, and whether deleted values can reappear.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { eventsOf, holdersOf, violationsOf } from '../testing/queries';
 
 const CONFIG: SettingsInput = { tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000 };

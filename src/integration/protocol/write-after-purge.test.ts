@@ -2,15 +2,15 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import { storedKeysOnDisks } from '../../interop/data/stored-keys';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import * as cutoffs from '../../protocol/repair/purge-cutoffs';
-import { mergeLww } from '../../protocol/versions/last-write-wins';
-import { EMPTY_SET } from '../../protocol/versions/version-set';
-import { beatsOf } from '../../trace/story/story';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import { storedKeysOnDisks } from '#simulator/interop/data/stored-keys.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import * as cutoffs from '#store/protocol/repair/purge-cutoffs.ts';
+import { mergeLww } from '#store/protocol/versions/last-write-wins.ts';
+import { EMPTY_SET } from '#store/protocol/versions/version-set.ts';
 import { holdersOf, membersOf, violationsOf } from '../testing/queries';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,11 +1,11 @@
 // Tests clusters without a complete journal, whose runs start from a snapshot of the disks.
 import { describe, expect, it } from 'vitest';
-import type { Lab } from '../../lab/api/lab-api';
-import { replay } from '../../lab/node-lab';
-import { branchOf } from '../../lab/runs/branch';
-import { captureRun, parseRun, type Run, serialiseRun } from '../../lab/runs/run-file';
-import { encodeRunLink } from '../../lab/runs/run-link';
-import type { DiskSession } from '../../storage/disk/disk';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { branchOf } from '#simulator/lab/runs/branch.ts';
+import { captureRun, parseRun, type Run, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import type { DiskSession } from '#store/storage/disk/disk.ts';
 import { Sessions } from '../testing/sessions';
 
 /** Returns a closed cluster in which one node is down and others hold hints for it. */

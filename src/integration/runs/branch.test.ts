@@ -1,10 +1,10 @@
 // Tests that a branch matches its parent up to the branch point, and beyond it until their commands differ.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type LabTime, labTime } from '../../base/ids';
-import { randomStream } from '../../base/random';
-import type { Lab, ObservableLab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import { branchOf, describeUnappliedChanges, matchesParent } from '../../lab/runs/branch';
+import { type LabTime, labTime } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import type { Lab, ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { branchOf, describeUnappliedChanges, matchesParent } from '#simulator/lab/runs/branch.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 import { Sessions } from '../testing/sessions';
 

@@ -2,20 +2,20 @@
 // Nearly every anomaly of a random run gets a diagnosis, and the referee accepts a diagnosis only where it is true.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { randomIncident } from '../../analysis/remedies/testing/random-incident';
-import { nodeId } from '../../base/ids';
-import { fixturePath } from '../../base/testing/fixtures';
-import { sweep } from '../../base/testing/sweep';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript, type Script, validateScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
-import { diagnosisClaims } from '../../swarm/testing/referee/diagnosis-checks';
-import { falseClaimsOf, hearPlan } from '../../swarm/testing/referee/referee';
-import { TraceLog } from '../../trace/log/trace-log';
-import { hasAnomaly } from '../../trace/why/answer';
-import { type Diagnosis, type DiagnosisKind, diagnose } from '../../trace/why/diagnosis';
-import { whyRequest } from '../../trace/why/why';
-import { answerText } from '../../trace/why/why-text';
+import { nodeId } from '#base/ids.ts';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { randomIncident } from '#simulator/analysis/remedies/testing/random-incident.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript, type Script, validateScript } from '#simulator/lab/scripts/script.ts';
+import { diagnosisClaims } from '#simulator/swarm/testing/referee/diagnosis-checks.ts';
+import { falseClaimsOf, hearPlan } from '#simulator/swarm/testing/referee/referee.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { hasAnomaly } from '#simulator/trace/why/answer.ts';
+import { type Diagnosis, type DiagnosisKind, diagnose } from '#simulator/trace/why/diagnosis.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerText } from '#simulator/trace/why/why-text.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 /** Returns the answer for each request of the script, with the truth about its run. */
 async function hear(script: Script) {

@@ -2,14 +2,14 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { exportCsv, exportDecimalCommaCsv } from '../../interop/exporters/csv';
-import { exportJepsen } from '../../interop/exporters/jepsen';
-import { checkLab, formatCheckReport } from '../../lab/guarantees/check-report';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import { beatsOf } from '../../trace/story/story';
-import { whyRequest } from '../../trace/why/why';
-import { answerLines } from '../../trace/why/why-text';
+import { exportCsv, exportDecimalCommaCsv } from '#simulator/interop/exporters/csv.ts';
+import { exportJepsen } from '#simulator/interop/exporters/jepsen.ts';
+import { checkLab, formatCheckReport } from '#simulator/lab/guarantees/check-report.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines } from '#simulator/trace/why/why-text.ts';
 
 async function play(name: string) {
   const { script } = parseScript(

@@ -1,18 +1,23 @@
-// A table of the fates, causes and boundaries in src/trace/facts, each from the shortest run that shows it.
+// A table of the fates, causes and boundaries in src/simulator/trace/facts, each from the shortest run that shows it.
 import { describe, expect, it } from 'vitest';
-import { requestId } from '../../base/ids';
-import { checkRun } from '../../checks/check-registry';
-import { create } from '../../lab/node-lab';
-import { runScript, validateScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
-import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
-import { findBackwardRead, missedVersionOf, quorumGaps, returnsLaterWrite } from '../../trace/facts/stale-reads';
-import { fateOfWrite, lostWrites } from '../../trace/facts/write-fate';
-import { FactTracker } from '../../trace/projections/fact-tracker';
-import { MAX_VERSIONS } from '../../trace/projections/version-graph';
-import type { RequestView } from '../../trace/views/views';
-import { whyRequest } from '../../trace/why/why';
-import { answerLines } from '../../trace/why/why-text';
+import { requestId } from '#base/ids.ts';
+import { checkRun } from '#simulator/checks/check-registry.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
+import { keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
+import {
+  findBackwardRead,
+  missedVersionOf,
+  quorumGaps,
+  returnsLaterWrite,
+} from '#simulator/trace/facts/stale-reads.ts';
+import { fateOfWrite, lostWrites } from '#simulator/trace/facts/write-fate.ts';
+import { FactTracker } from '#simulator/trace/projections/fact-tracker.ts';
+import { MAX_VERSIONS } from '#simulator/trace/projections/version-graph.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines } from '#simulator/trace/why/why-text.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 /** The home replicas of `k` are n1, n2 and n3. Its fallbacks are n4 and n5. */
 const CLUSTER: SettingsInput = {

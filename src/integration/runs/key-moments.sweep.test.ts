@@ -1,15 +1,15 @@
 // Key moments are few, and a replay has those of the live run. The referee checks that they are true.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import type { LabEvent } from '../../trace/events/event';
-import { keyMoments } from '../../trace/story/key-moments';
-import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/sample-writes';
-import { isOutcome } from '../../trace/story/step-kinds';
-import { beatsOf, Story } from '../../trace/story/story';
+import { sweep } from '#base/testing/sweep.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { keyMoments } from '#simulator/trace/story/key-moments.ts';
+import { FILL_CLIENT, SMALL_PRINT } from '#simulator/trace/story/sample-writes.ts';
+import { isOutcome } from '#simulator/trace/story/step-kinds.ts';
+import { beatsOf, Story } from '#simulator/trace/story/story.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const momentsOf = (lab: ObservableLab) => keyMoments(beatsOf(lab.events()), lab.view('requests').recent);

@@ -1,12 +1,12 @@
 // A partition with more links than the views list one by one.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { linksAcrossGroups } from '../../lab/api/arguments';
-import { packLinks, unpackLinks } from '../../lab/conductor-client/packed-links';
-import { create } from '../../lab/node-lab';
-import { exactSidesOf, sidesOf } from '../../trace/facts/partition';
-import { beatsOf } from '../../trace/story/story';
+import { nodeId } from '#base/ids.ts';
+import { linksAcrossGroups } from '#simulator/lab/api/arguments.ts';
+import { packLinks, unpackLinks } from '#simulator/lab/conductor-client/packed-links.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { exactSidesOf, sidesOf } from '#simulator/trace/facts/partition.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 
 const namesUpTo = (count: number) => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
 

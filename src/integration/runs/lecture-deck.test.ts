@@ -4,12 +4,12 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { assert, expect, it } from 'vitest';
-import { STAGES } from '../../base/view-names';
-import { create, replay } from '../../lab/node-lab';
-import { parseRun } from '../../lab/runs/run-file';
-import { decodeRunLink } from '../../lab/runs/run-link';
-import { keyMoments } from '../../trace/story/key-moments';
-import { beatsOf } from '../../trace/story/story';
+import { STAGES } from '#base/view-names.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
+import { decodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { keyMoments } from '#simulator/trace/story/key-moments.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { planDeck } from '../../ui/features/laboratory/slides/deck';
 import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
 import { lineTitle } from '../../ui/features/laboratory/story/line-titles';

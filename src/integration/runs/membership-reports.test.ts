@@ -1,13 +1,13 @@
 // What the lab says and does about removed nodes, blocked ring changes and nodes that come back.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { nodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
-import { wordingsOf } from '../../trace/story/statements/statement';
-import { beatsOf } from '../../trace/story/story';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { wordingsOf } from '#simulator/trace/story/statements/statement.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { eventsOf } from '../testing/queries';
 
 async function open(config: unknown) {

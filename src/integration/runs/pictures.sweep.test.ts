@@ -2,22 +2,22 @@
 // from the saved run. What a model says about a moment, and each version's name, stay the same as the run goes on.
 
 import { assert, expect, it } from 'vitest';
-import { getOrInsert } from '../../base/collections';
-import { addTime, type LabTime, labTime, nodeId } from '../../base/ids';
-import { pick, randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
-import { parseStage, STAGES, type Stage } from '../../base/view-names';
-import { realClock } from '../../cluster/wall-clock';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { Query, ResultOf } from '../../lab/inspection/queries';
-import { ReplayInspector } from '../../lab/inspection/replay-inspector';
-import { replayWithHistory } from '../../lab/node-lab';
-import { branchOf } from '../../lab/runs/branch';
-import { captureRun, parseRun, serialiseRun, type ViewChange } from '../../lab/runs/run-file';
-import { homeReplicasOf } from '../../trace/facts/home-replicas';
-import { TraceLog } from '../../trace/log/trace-log';
-import type { Beat } from '../../trace/story/beat';
-import type { ClusterView } from '../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import { addTime, type LabTime, labTime, nodeId } from '#base/ids.ts';
+import { pick, randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { parseStage, STAGES, type Stage } from '#base/view-names.ts';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Query, ResultOf } from '#simulator/lab/inspection/queries.ts';
+import { ReplayInspector } from '#simulator/lab/inspection/replay-inspector.ts';
+import { replayWithHistory } from '#simulator/lab/node-lab.ts';
+import { branchOf } from '#simulator/lab/runs/branch.ts';
+import { captureRun, parseRun, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { homeReplicasOf } from '#simulator/trace/facts/home-replicas.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { writeUntil } from '../../ui/actions/sample-data';
 import { nodesInView } from '../../ui/context/nodes';
 import { Narrator } from '../../ui/features/laboratory/story/narrator';

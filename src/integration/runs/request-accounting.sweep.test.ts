@@ -1,18 +1,18 @@
 // Every account of a run's requests equals a naive count: a load's result, Traffic, Compare, the story and the checks.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { runDesign } from '../../analysis/comparison/run-design';
-import { pick, type RandomStream, randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { checkLab } from '../../lab/guarantees/check-report';
-import { create } from '../../lab/node-lab';
-import { runScript, validateScript } from '../../lab/scripts/script';
-import type { LabEvent } from '../../trace/events/event';
-import { computeLoadResult } from '../../trace/projections/load-metrics';
-import { beatsOf } from '../../trace/story/story';
-import { addTotals, NO_TOTALS } from '../../trace/traffic/outcomes';
-import type { TrafficView } from '../../trace/views/views';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, validateScript } from '#simulator/lab/scripts/script.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { computeLoadResult } from '#simulator/trace/projections/load-metrics.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import { addTotals, NO_TOTALS } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficView } from '#simulator/trace/views/views.ts';
 import { type NaiveRequest, naiveRequests } from '../testing/naive-requests';
 
 const MODES = {

@@ -1,11 +1,11 @@
 // Produces each anomaly in a real run and checks its explanation.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { anomalyOf } from '../../trace/story/anomaly-text';
-import { byLabel } from '../../trace/story/fate-text';
-import { whyRequest } from '../../trace/why/why';
-import { answerLines } from '../../trace/why/why-text';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import { byLabel } from '#simulator/trace/story/fate-text.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines } from '#simulator/trace/why/why-text.ts';
 
 const anomalies = (lab: ObservableLab) => {
   const view = lab.trace.latest();

@@ -1,17 +1,17 @@
 // The closing summary of a run: its text in typical runs, and its claims against the nodes' records in random ones.
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { runScript, type ScriptStep } from '../../lab/scripts/script';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
-import { EMPTY_SET, type VersionSet } from '../../protocol/versions/version-set';
-import { versioningOf } from '../../protocol/versions/versioning';
-import { covers, versionId } from '../../trace/events/causality';
-import { type RunSummary, runSummaryText, summariseRun } from '../../trace/headlines/run-summary';
-import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
+import { sweep } from '#base/testing/sweep.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runScript, type ScriptStep } from '#simulator/lab/scripts/script.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import { type RunSummary, runSummaryText, summariseRun } from '#simulator/trace/headlines/run-summary.ts';
+import { TRACE_LIMITS, TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
+import { EMPTY_SET, type VersionSet } from '#store/protocol/versions/version-set.ts';
+import { versioningOf } from '#store/protocol/versions/versioning.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 async function open(settings: SettingsInput, seed = 7): Promise<ObservableLab> {

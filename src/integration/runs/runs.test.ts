@@ -1,14 +1,14 @@
 // Tests that a run saved to a file or link replays to a byte-identical trace.
 import { describe, expect, it } from 'vitest';
-import { labTime } from '../../base/ids';
-import { isPromise } from '../../base/maybe-promise';
-import { runLog } from '../../cluster/conductor/replay/run-log';
-import { newClusterOptions } from '../../cluster/conductor/run/cluster-state';
-import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, type Run, serialiseRun, validateRun } from '../../lab/runs/run-file';
-import { decodeRunLink, encodeRunLink } from '../../lab/runs/run-link';
-import { prepareBoot } from '../../protocol/boot';
+import { labTime } from '#base/ids.ts';
+import { isPromise } from '#base/maybe-promise.ts';
+import { runLog } from '#simulator/cluster/conductor/replay/run-log.ts';
+import { newClusterOptions } from '#simulator/cluster/conductor/run/cluster-state.ts';
+import { InProcessExecutor } from '#simulator/cluster/executors/in-process-executor.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, type Run, serialiseRun, validateRun } from '#simulator/lab/runs/run-file.ts';
+import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { prepareBoot } from '#store/protocol/boot.ts';
 import { lecture } from '../testing/lecture';
 import { Sessions } from '../testing/sessions';
 

@@ -1,10 +1,10 @@
 // Tests that runs saved in the browser load intact, whatever their names and even if other entries are corrupt.
 import { deleteDB, openDB } from 'idb';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { labTime } from '../../base/ids';
-import { create } from '../../lab/node-lab';
-import { captureRun, parseRun } from '../../lab/runs/run-file';
-import { buildThumbnail, type ThumbnailData } from '../../lab/runs/run-thumbnail';
+import { labTime } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun } from '#simulator/lab/runs/run-file.ts';
+import { buildThumbnail, type ThumbnailData } from '#simulator/lab/runs/run-thumbnail.ts';
 import {
   type AutosaveRecord,
   autosaveRun,
@@ -15,7 +15,7 @@ import {
   savedRunText,
   saveRun,
   saveRunBeforeUndo,
-} from '../../lab/runs/saved-runs';
+} from '#simulator/lab/runs/saved-runs.ts';
 import { lecture } from '../testing/lecture';
 
 const DATABASE = 'ringside-runs';

@@ -2,9 +2,9 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import { beatsOf } from '../../trace/story/story';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 
 /** The story must contain `says`, in this order, and must not match `never`. */
 type Cases = Readonly<Record<string, { readonly says: readonly string[]; readonly never: RegExp }>>;

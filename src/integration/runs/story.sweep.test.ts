@@ -2,13 +2,13 @@
 // is true.
 // @module-tag nightly
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import { create, replay } from '../../lab/node-lab';
-import { captureRun } from '../../lab/runs/run-file';
-import { decodeRunLink, encodeRunLink } from '../../lab/runs/run-link';
-import type { LabEvent } from '../../trace/events/event';
-import { collectAttempts } from '../../trace/events/traced-requests';
-import { beatsOf, Story } from '../../trace/story/story';
+import { sweep } from '#base/testing/sweep.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
+import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { collectAttempts } from '#simulator/trace/events/traced-requests.ts';
+import { beatsOf, Story } from '#simulator/trace/story/story.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
 const VIEWS = ['gossip', 'merkle', 'storage'];

@@ -1,12 +1,12 @@
 // The sentences that the story gives for typical situations on a real cluster.
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
-import { runPlan } from '../../swarm/run-plan';
-import { savedPlan } from '../../swarm/testing/saved-plans';
-import { beatsOf } from '../../trace/story/story';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { runPlan } from '#simulator/swarm/run-plan.ts';
+import { savedPlan } from '#simulator/swarm/testing/saved-plans.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 /** Writes cart = pen, which n2, n1 and n5 store, and returns the sentences for what `play` does next. */
 async function narrate(

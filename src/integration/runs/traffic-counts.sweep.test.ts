@@ -1,12 +1,12 @@
 // The traffic view's counts, against a count from raw events that shares no code with it.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
-import type { SettingsInput } from '../../protocol/settings';
-import type { EventOf, LabEvent } from '../../trace/events/event';
-import { TraceLog } from '../../trace/log/trace-log';
-import { addTotals, kindOfMark, NO_TOTALS } from '../../trace/traffic/outcomes';
-import type { TrafficView } from '../../trace/views/views';
+import { sweep } from '#base/testing/sweep.ts';
+import type { EventOf, LabEvent } from '#simulator/trace/events/event.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { addTotals, kindOfMark, NO_TOTALS } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficView } from '#simulator/trace/views/views.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { Sessions } from '../testing/sessions';
 
 const MODES: Record<string, SettingsInput> = {

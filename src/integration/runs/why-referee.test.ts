@@ -2,16 +2,16 @@
 // Statements that were once false although the referee accepted them, and a verdict on which the page once differed.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runDesign } from '../../analysis/comparison/run-design';
-import { fixturePath } from '../../base/testing/fixtures';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import { create, replay } from '../../lab/node-lab';
-import { parseRun } from '../../lab/runs/run-file';
-import { parseScript, runScript } from '../../lab/scripts/script';
-import type { SettingsInput } from '../../protocol/settings';
-import type { Plan } from '../../swarm/plan';
-import { falseClaimsOf, hearPlan, refereePlan } from '../../swarm/testing/referee/referee';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import type { Plan } from '#simulator/swarm/plan.ts';
+import { falseClaimsOf, hearPlan, refereePlan } from '#simulator/swarm/testing/referee/referee.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 const read = (name: string) => readFileSync(fixturePath('why', `${name}.json`), 'utf8');
 

@@ -1,12 +1,12 @@
 // The answer to "why?" over time: it belongs to its request's moment, outlives the views, and admits its gaps.
 import { expect, it } from 'vitest';
-import { requestId } from '../../base/ids';
-import { create } from '../../lab/node-lab';
-import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
-import { MAX_REQUESTS } from '../../trace/projections/requests';
-import { anomalyOf } from '../../trace/story/anomaly-text';
-import { whyKey, whyRequest } from '../../trace/why/why';
-import { answerLines, answerText } from '../../trace/why/why-text';
+import { requestId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { TRACE_LIMITS, TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { MAX_REQUESTS } from '#simulator/trace/projections/requests.ts';
+import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
+import { answerLines, answerText } from '#simulator/trace/why/why-text.ts';
 
 const READ = requestId('r3');
 

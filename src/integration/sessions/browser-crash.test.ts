@@ -2,14 +2,14 @@
 // version id is reused.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { textOf } from '../../base/bytes';
-import type { ClusterSnapshot } from '../../cluster/conductor/journal/cluster-snapshot';
-import { headWrite, type JournalHead, SNAPSHOT_PAGE } from '../../cluster/conductor/journal/journal';
-import { INITIAL_HEAD } from '../../cluster/conductor/journal/journal-pages';
-import type { StartSpec } from '../../cluster/wire/grant';
-import type { RingLab } from '../../lab/facade/ring-lab';
-import type { DiskWrite } from '../../storage/disk/disk';
-import type { LabEvent } from '../../trace/events/event';
+import { textOf } from '#base/bytes.ts';
+import type { ClusterSnapshot } from '#simulator/cluster/conductor/journal/cluster-snapshot.ts';
+import { headWrite, type JournalHead, SNAPSHOT_PAGE } from '#simulator/cluster/conductor/journal/journal.ts';
+import { INITIAL_HEAD } from '#simulator/cluster/conductor/journal/journal-pages.ts';
+import type { StartSpec } from '#simulator/cluster/wire/grant.ts';
+import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { DiskWrite } from '#store/storage/disk/disk.ts';
 import { Sessions } from '../testing/sessions';
 
 /** Returns the user-visible state of the cluster. */

@@ -2,14 +2,14 @@
 // ended. A failing seed: `npx vitest run --project sweep src/integration/sessions/journal-replay.sweep.test.ts -t 'seed 17$'`.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
-import { evaluateGuarantees } from '../../checks/guarantee-status';
-import { realClock } from '../../cluster/wall-clock';
-import type { RingLab } from '../../lab/facade/ring-lab';
-import { replay } from '../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
-import type { LabEvent } from '../../trace/events/event';
+import { randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
+import { realClock } from '#simulator/cluster/wall-clock.ts';
+import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';

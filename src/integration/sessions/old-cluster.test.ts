@@ -2,18 +2,18 @@
 // A cluster that idles keeps its requests and faults in the history.
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { fixturePath } from '../../base/testing/fixtures';
-import { checkLab } from '../../lab/guarantees/check-report';
-import { create, replayWithHistory } from '../../lab/node-lab';
-import { parseRun } from '../../lab/runs/run-file';
-import type { LabEvent } from '../../trace/events/event';
-import { isRoutine } from '../../trace/events/routine';
-import { StoryEvents } from '../../trace/log/story-events';
-import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
-import { applyEvent, applyToViews, initialState } from '../../trace/projections/cluster-fold';
-import { beatsOf } from '../../trace/story/story';
-import type { ClusterView } from '../../trace/views/views';
-import { whyKey } from '../../trace/why/why';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
+import { create, replayWithHistory } from '#simulator/lab/node-lab.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { isRoutine } from '#simulator/trace/events/routine.ts';
+import { StoryEvents } from '#simulator/trace/log/story-events.ts';
+import { TRACE_LIMITS, TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { applyEvent, applyToViews, initialState } from '#simulator/trace/projections/cluster-fold.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import { whyKey } from '#simulator/trace/why/why.ts';
 
 const SECOND_US = 1_000_000;
 const LIMITS = { ...TRACE_LIMITS, events: 10_000 };

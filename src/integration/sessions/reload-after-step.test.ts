@@ -1,7 +1,7 @@
 // A single step stops in the middle of an instant. A reload must keep the events that this instant has had so far.
 import { expect, it, vi } from 'vitest';
-import type { RingLab } from '../../lab/facade/ring-lab';
-import type { SettingsInput } from '../../protocol/settings';
+import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
 

@@ -1,10 +1,10 @@
 // Rule 32 across a page reload: added nodes restart and resume streaming, and departed nodes stay gone.
 import { expect, it } from 'vitest';
-import type { NodeId } from '../../base/ids';
-import { openWorkerConductor } from '../../lab/conductor-client/worker-conductor';
-import { RingLab } from '../../lab/facade/ring-lab';
-import { settingsFrom } from '../../protocol/settings';
-import { listDatabases } from '../../storage/indexeddb/list-databases';
+import type { NodeId } from '#base/ids.ts';
+import { openWorkerConductor } from '#simulator/lab/conductor-client/worker-conductor.ts';
+import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
+import { listDatabases } from '#store/storage/indexeddb/list-databases.ts';
 
 const NAME = 'reload-changes';
 const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);

@@ -1,14 +1,14 @@
 // After a reload, the views and the clients continue from the restored history.
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
+import { nodeId } from '#base/ids.ts';
+import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
+import { replayWithHistory } from '#simulator/lab/node-lab.ts';
+import { branchOf } from '#simulator/lab/runs/branch.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
+import { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { findSiblingAncestry } from '../../conflicts/common-ancestor';
-import type { RingLab } from '../../lab/facade/ring-lab';
-import { checkLab } from '../../lab/guarantees/check-report';
-import { replayWithHistory } from '../../lab/node-lab';
-import { branchOf } from '../../lab/runs/branch';
-import { captureRun } from '../../lab/runs/run-file';
-import { TraceLog } from '../../trace/log/trace-log';
-import { beatsOf } from '../../trace/story/story';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
 

@@ -1,9 +1,9 @@
 // A journal that cannot be read is left alone, with all of the cluster's disks, and a Simulation runs in its place.
 import { expect, it } from 'vitest';
-import { utf8 } from '../../base/bytes';
-import { CLUSTER_PAGE, HEAD_KEY, SNAPSHOT_PAGE } from '../../cluster/conductor/journal/journal';
-import type { DiskWrite } from '../../storage/disk/disk';
-import { wholeCopyOf } from '../../storage/import-export/disk-copy';
+import { utf8 } from '#base/bytes.ts';
+import { CLUSTER_PAGE, HEAD_KEY, SNAPSHOT_PAGE } from '#simulator/cluster/conductor/journal/journal.ts';
+import type { DiskWrite } from '#store/storage/disk/disk.ts';
+import { wholeCopyOf } from '#store/storage/import-export/disk-copy.ts';
 import { Sessions } from '../testing/sessions';
 
 const chunkOf = (file: number, chunk: number, text: string): DiskWrite => ({

@@ -1,8 +1,8 @@
 // Checks the headlines and the finding of gossip against the injected faults and each node's own events.
-import type { NodeId } from '../../base/ids';
-import type { GossipFinding } from '../../trace/headlines/gossip-finding';
-import type { GossipHeadline } from '../../trace/headlines/gossip-headline';
-import type { SpreadHeadline } from '../../trace/headlines/spread-headline';
+import type { NodeId } from '#base/ids.ts';
+import type { GossipFinding } from '#simulator/trace/headlines/gossip-finding.ts';
+import type { GossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
+import type { SpreadHeadline } from '#simulator/trace/headlines/spread-headline.ts';
 import { areSame, type Checks, type Claims, lastOn, startOf, type Witness } from './headline-checks';
 
 const BELIEFS = {

@@ -1,14 +1,14 @@
 // Checks each kind of headline against the faults that a test injected, its clients' results, the nodes' own records
 // and raw events. No check reads a projection.
-import type { NodeId } from '../../base/ids';
-import type { MerkleComparison, NodeRecords, StorageContents } from '../../cluster/wire/inspection';
-import type { OperationResult } from '../../lab/api/lab-api';
-import { covers, versionId } from '../../trace/events/causality';
-import type { Dot, EventOf, LabEvent } from '../../trace/events/event';
-import type { MerkleHeadline } from '../../trace/headlines/merkle-headline';
-import type { RequestHeadline } from '../../trace/headlines/request-headline';
-import type { StorageHeadline } from '../../trace/headlines/storage-headline';
-import type { VersionsHeadline } from '../../trace/headlines/versions-headline';
+import type { NodeId } from '#base/ids.ts';
+import type { MerkleComparison, NodeRecords, StorageContents } from '#simulator/cluster/wire/inspection.ts';
+import type { OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import type { Dot, EventOf, LabEvent } from '#simulator/trace/events/event.ts';
+import type { MerkleHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { RequestHeadline } from '#simulator/trace/headlines/request-headline.ts';
+import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
+import type { VersionsHeadline } from '#simulator/trace/headlines/versions-headline.ts';
 
 /** Each claim that a headline makes, by name, and whether it is true. */
 export type Claims = Readonly<Record<string, boolean | undefined>>;

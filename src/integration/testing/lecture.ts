@@ -1,5 +1,5 @@
 // A sample run that resembles a lecture demonstration.
-import type { Lab } from '../../lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 /** Issues about fifty commands. */
 export async function lecture(lab: Lab): Promise<void> {

@@ -1,8 +1,8 @@
 // Test helpers that drop, delay, duplicate and deliver individual messages during writes.
 
-import type { Lab } from '../../lab/api/lab-api';
-import type { MessageKind } from '../../trace/events/event';
-import type { MessageView } from '../../trace/views/views';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 
 /** Steps the lab until a message of this kind is in flight. */
 export async function nextMessage(lab: Lab, type: MessageKind): Promise<MessageView> {

@@ -1,8 +1,8 @@
 // A deliberately naive account of a load's requests, from raw events and the load's schedule. It shares no code with
 // the request records, and does not read the events in which the conductor reports a node's stalled clients.
-import { randomStream } from '../../base/random';
-import { createKeyChooser, sampleGapUs } from '../../cluster/wire/load-sampling';
-import type { EventOf, LabEvent } from '../../trace/events/event';
+import { randomStream } from '#base/random.ts';
+import { createKeyChooser, sampleGapUs } from '#simulator/cluster/wire/load-sampling.ts';
+import type { EventOf, LabEvent } from '#simulator/trace/events/event.ts';
 
 export interface NaiveRequest {
   readonly load: string;

@@ -1,8 +1,8 @@
 // Creates a lab with data, and asserts that the data survives ring changes.
 import { expect } from 'vitest';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import type { SettingsInput } from '../../protocol/settings';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 import { violationsOf } from './queries';
 
 export async function createPopulatedLab(config: SettingsInput, keys = 20): Promise<ObservableLab> {

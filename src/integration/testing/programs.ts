@@ -1,5 +1,5 @@
 // Concurrent client programs that must produce the same trace in-process and on Web Workers.
-import type { Lab } from '../../lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 /** Two clients edit one cart while a third partitions the network. */
 export async function threePrograms(lab: Lab): Promise<void> {

@@ -1,10 +1,10 @@
 // Queries shared by the whole-cluster tests.
-import type { NodeId } from '../../base/ids';
-import { checkRun, failedVerdicts } from '../../checks/check-registry';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { ringOf } from '../../lab/settings/ring-queries';
-import type { SettingsInput } from '../../protocol/settings';
-import type { EventOf, LabEvent } from '../../trace/events/event';
+import type { NodeId } from '#base/ids.ts';
+import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { EventOf, LabEvent } from '#simulator/trace/events/event.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 /** Returns a message for each violation of the guarantees that the settings provide. */
 export const violationsOf = (lab: ObservableLab): string[] =>

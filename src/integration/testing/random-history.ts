@@ -1,9 +1,9 @@
 // Plays random histories of client requests, faults and ring changes. Every choice depends only on the seed and the
 // cluster state, so a history is the same in-process and on Web Workers.
-import { LabError } from '../../base/lab-error';
-import { pick, type RandomStream, randomStream } from '../../base/random';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { runStep, type ScriptStep } from '../../lab/scripts/script';
+import { LabError } from '#base/lab-error.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { runStep, type ScriptStep } from '#simulator/lab/scripts/script.ts';
 
 interface Preset {
   readonly keys: readonly string[];

@@ -1,12 +1,12 @@
 // Rebuilds the traces of earlier sessions from the journal alone.
-import { expectSync, runSteps } from '../../base/maybe-promise';
-import { readJournalRecords, readLog } from '../../cluster/conductor/journal/journal-pages';
-import { parseJournal } from '../../cluster/conductor/journal/parse-journal';
-import { replayEarlierSessions } from '../../cluster/conductor/replay/replay-sessions';
-import { createInProcessExecutor } from '../../lab/conductor-client/in-process';
-import { checkJournal } from '../../lab/runs/command-schema';
-import type { Disk, DiskSession } from '../../storage/disk/disk';
-import type { LabEvent } from '../../trace/events/event';
+import { expectSync, runSteps } from '#base/maybe-promise.ts';
+import { readJournalRecords, readLog } from '#simulator/cluster/conductor/journal/journal-pages.ts';
+import { parseJournal } from '#simulator/cluster/conductor/journal/parse-journal.ts';
+import { replayEarlierSessions } from '#simulator/cluster/conductor/replay/replay-sessions.ts';
+import { createInProcessExecutor } from '#simulator/lab/conductor-client/in-process.ts';
+import { checkJournal } from '#simulator/lab/runs/command-schema.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { Disk, DiskSession } from '#store/storage/disk/disk.ts';
 
 /** Returns the events of every session but the last, in order. REQUIRES: no lab is running. */
 export function replayJournal(journal: Disk): readonly (readonly LabEvent[])[] {

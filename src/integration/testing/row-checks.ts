@@ -1,9 +1,9 @@
 // Checks the findings of the Overview's rows, and the sentences of their figures, against the injected faults, the
 // nodes' own records and raw events. The headlines that they share with the full views have their checks elsewhere.
-import type { NodeId, RequestId } from '../../base/ids';
-import { covers, versionId } from '../../trace/events/causality';
-import type { ReplicaDifferences } from '../../trace/headlines/replica-differences';
-import type { VersionsNote } from '../../trace/headlines/versions-note';
+import type { NodeId, RequestId } from '#base/ids.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import type { ReplicaDifferences } from '#simulator/trace/headlines/replica-differences.ts';
+import type { VersionsNote } from '#simulator/trace/headlines/versions-note.ts';
 import { areSame, type Checks, type KeyTruth, startOf, type Witness } from './headline-checks';
 
 const recordsOn = ({ records }: KeyTruth, node: NodeId) => records.find((each) => each.node === node);

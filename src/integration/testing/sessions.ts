@@ -1,16 +1,21 @@
 // Simulates browser sessions in one thread. Disks and journal outlive each lab, and a lab can crash at any call.
-import type { NodeId } from '../../base/ids';
-import type { ConductorPorts, LegacyCluster, OpenOptions, ResumeOptions } from '../../cluster/conductor/conductor-api';
-import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
-import { realClock, type WallClock } from '../../cluster/wall-clock';
-import type { DiskSummary, Executor } from '../../cluster/wire/executor';
-import { ConductorService } from '../../lab/conductor-client/conductor-service';
-import { RingLab } from '../../lab/facade/ring-lab';
-import { prepareBoot } from '../../protocol/boot';
-import { type SettingsInput, settingsFrom } from '../../protocol/settings';
-import type { Disk, DiskSession } from '../../storage/disk/disk';
-import { memoryDisk } from '../../storage/disk/memory-disk';
-import type { DiskCopy } from '../../storage/import-export/disk-copy';
+import type { NodeId } from '#base/ids.ts';
+import type {
+  ConductorPorts,
+  LegacyCluster,
+  OpenOptions,
+  ResumeOptions,
+} from '#simulator/cluster/conductor/conductor-api.ts';
+import { InProcessExecutor } from '#simulator/cluster/executors/in-process-executor.ts';
+import { realClock, type WallClock } from '#simulator/cluster/wall-clock.ts';
+import type { DiskSummary, Executor } from '#simulator/cluster/wire/executor.ts';
+import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
+import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { prepareBoot } from '#store/protocol/boot.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
+import type { Disk, DiskSession } from '#store/storage/disk/disk.ts';
+import { memoryDisk } from '#store/storage/disk/memory-disk.ts';
+import type { DiskCopy } from '#store/storage/import-export/disk-copy.ts';
 
 /** The disk or executor call at which the lab crashes. If `lands` is true, that call still takes effect. */
 export interface CrashPoint {

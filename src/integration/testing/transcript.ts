@@ -1,10 +1,10 @@
 // Data-driven transcripts in the style of etcd's testdata. Each block is a command line, `----`, the expected output
 // and an empty line. Commands are script steps in text form, plus `events KIND …` (prints matching events since the
 // previous `events`), `export NODE as NAME` and `import NODE NAME`. REWRITE=1 regenerates the files.
-import { toBase64 } from '../../base/base64';
-import type { Lab, OperationResult } from '../../lab/api/lab-api';
-import { runStep, type ScriptStep, validateStep } from '../../lab/scripts/script';
-import { describeEvent } from '../../trace/text/describe-event';
+import { toBase64 } from '#base/base64.ts';
+import type { Lab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { runStep, type ScriptStep, validateStep } from '#simulator/lab/scripts/script.ts';
+import { describeEvent } from '#simulator/trace/text/describe-event.ts';
 
 export interface Transcript {
   /** The file's header lines: comments, `config` and `seed`. */

@@ -3,19 +3,24 @@
 // @module-tag long
 import { unzipSync } from 'fflate';
 import { afterEach, expect, it } from 'vitest';
-import { assert } from '../../base/assert';
-import { labTime } from '../../base/ids';
-import { pick, type RandomStream, randomStream } from '../../base/random';
-import { sweep, sweepSize } from '../../base/testing/sweep';
-import type { LoggedCommand } from '../../cluster/conductor/commands/command';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { type CommandRange, captureLabState, type LabState, stateBefore } from '../../lab/browser-session/lab-state';
-import { createPageLab, openPageLab } from '../../lab/browser-session/page-lab';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
-import { rewindPageLab } from '../../lab/browser-session/rewind-page-lab';
-import { replay } from '../../lab/node-lab';
-import { captureStoppedRun } from '../../lab/runs/run-file';
-import type { SettingsInput } from '../../protocol/settings';
+import { assert } from '#base/assert.ts';
+import { labTime } from '#base/ids.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import { sweep, sweepSize } from '#base/testing/sweep.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import {
+  type CommandRange,
+  captureLabState,
+  type LabState,
+  stateBefore,
+} from '#simulator/lab/browser-session/lab-state.ts';
+import { createPageLab, openPageLab } from '#simulator/lab/browser-session/page-lab.ts';
+import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
+import { rewindPageLab } from '#simulator/lab/browser-session/rewind-page-lab.ts';
+import { replay } from '#simulator/lab/node-lab.ts';
+import { captureStoppedRun } from '#simulator/lab/runs/run-file.ts';
+import type { SettingsInput } from '#store/protocol/settings.ts';
 
 const NAME = 'undo';
 const CONFIG = { nodes: 3, n: 2, r: 1, w: 2, memtableBytes: 4096 };

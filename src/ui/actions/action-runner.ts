@@ -1,6 +1,6 @@
 // Runs the user's actions on the cluster, each in its turn.
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { isRepairPending } from '../../trace/facts/pending-repair';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { isRepairPending } from '#simulator/trace/facts/pending-repair.ts';
 import { isCancellation } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import type { Turn } from '../playback/playback';

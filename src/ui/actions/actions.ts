@@ -1,8 +1,8 @@
 // User actions behind buttons, shortcuts and menus. All go through the Lab API, and its errors become toasts. Actions
 // that change the cluster are disabled while the user views history.
 
-import type { MessageId, NodeId, RequestId } from '../../base/ids';
-import { truncateEnd, truncateMiddle } from '../../base/text/truncate';
+import type { MessageId, NodeId, RequestId } from '#base/ids.ts';
+import { truncateEnd, truncateMiddle } from '#base/text/truncate.ts';
 import type {
   ClientPutOptions,
   GetOptions,
@@ -12,10 +12,10 @@ import type {
   ObservableLab,
   OperationResult,
   PlainValue,
-} from '../../lab/api/lab-api';
-import { awaitsContext, pendingHistory } from '../../lab/browser-session/restore-history';
-import type { Operation } from '../../trace/events/event';
-import { nodesOfDatacenter } from '../../trace/facts/datacenters';
+} from '#simulator/lab/api/lab-api.ts';
+import { awaitsContext, pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
+import type { Operation } from '#simulator/trace/events/event.ts';
+import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { toValueInput } from '../format/values';

@@ -1,8 +1,8 @@
 // Actions that branch a new run from the displayed one.
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { truncateEnd } from '../../base/text/truncate';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { commandText } from '../../lab/runs/command-text';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { truncateEnd } from '#base/text/truncate.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
@@ -34,7 +34,7 @@ export async function openBranch(
   makeChoice(); // the branch goes on in the view on display
 
   try {
-    const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));
+    const { branchOf } = await withChunkRetry(() => import('#simulator/lab/runs/branch.ts'));
     const run = await branchOf(lab, at);
 
     // People remember what they did, and not when.

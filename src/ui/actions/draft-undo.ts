@@ -1,7 +1,7 @@
 // Keeps the draft lesson in step with an Undo or a Redo in a run whose actions it has recorded.
-import { LabError } from '../../base/lab-error';
-import type { CommandRange, LabState } from '../../lab/browser-session/lab-state';
-import { type Run, withoutLastCommands } from '../../lab/runs/run-file';
+import { LabError } from '#base/lab-error.ts';
+import type { CommandRange, LabState } from '#simulator/lab/browser-session/lab-state.ts';
+import { type Run, withoutLastCommands } from '#simulator/lab/runs/run-file.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { storedLessonDraft, useRecordingRun } from '../state/lesson-draft';
 import { useRuns } from '../state/runs';
@@ -24,7 +24,7 @@ export async function planDraftUndo(present: LabState, { from, to }: CommandRang
   if ((await storedLessonDraft.refresh()).lesson === undefined) return undefined;
 
   const [{ draftSchema }, { withoutUndoneActions }] = await withChunkRetry(() =>
-    Promise.all([import('../../course/lessons/editing/draft'), import('../../course/lessons/editing/undone-actions')]),
+    Promise.all([import('#course/lessons/editing/draft.ts'), import('#course/lessons/editing/undone-actions.ts')]),
   );
   const shorten = (stored: StoredDraft) => {
     const draft = draftSchema.safeParse(stored).data;

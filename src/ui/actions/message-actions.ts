@@ -1,5 +1,5 @@
 // The actions offered for an in-flight message, with their labels.
-import type { MessageFate } from '../../lab/api/lab-api';
+import type { MessageFate } from '#simulator/lab/api/lab-api.ts';
 
 const DELAY_MS = 100;
 

@@ -1,9 +1,9 @@
 // Node actions (kill, start, pause, wipe, clock and disk faults) and membership actions (add, remove, replace).
-import { type NodeId, nodeId } from '../../base/ids';
-import { countOf } from '../../base/text/count-of';
-import { MAX_ZIP_BYTES } from '../../lab/api/arguments';
-import type { AddNodeOptions, DamagedFile, ObservableLab } from '../../lab/api/lab-api';
-import type { DiskLatency } from '../../trace/events/event';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { MAX_ZIP_BYTES } from '#simulator/lab/api/arguments.ts';
+import type { AddNodeOptions, DamagedFile, ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { DiskLatency } from '#simulator/trace/events/event.ts';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { nodeListText } from '../format/numbers';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { checkPartitionSize } from './partition-limit';
 
 const namesUpTo = (count: number) => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));

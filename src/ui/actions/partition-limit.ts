@@ -1,7 +1,7 @@
 // Keeps the page's controls from making a partition that would exhaust the tab's memory. The API has no such limit.
-import type { NodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { countOf } from '../../base/text/count-of';
+import type { NodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
 
 /** Each direction of a cut link is an event. This allows any partition of 1,000 nodes. */
 const MAX_DIRECTIONS = 1_000_000;

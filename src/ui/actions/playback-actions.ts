@@ -1,9 +1,9 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
 
-import { labTime } from '../../base/ids';
-import type { ObservableLab, Speed } from '../../lab/api/lab-api';
-import type { LabEvent } from '../../trace/events/event';
-import type { Beat } from '../../trace/story/beat';
+import { labTime } from '#base/ids.ts';
+import type { ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { toast, withErrorToast } from '../browser/toast';
 import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';

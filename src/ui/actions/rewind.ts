@@ -1,8 +1,8 @@
 // Carries out Undo and Redo: rebuilds another state of the displayed run in a new lab, and puts that in the old one's
 // place. Until then the old lab stays on the screen, with its clock held.
-import { type LabTime, labTime } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import { type LabTime, labTime } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import {
   captureLabState,
   isSlowToRebuild,
@@ -10,14 +10,14 @@ import {
   refuseCommands,
   rewindSourceOf,
   stateBefore,
-} from '../../lab/browser-session/lab-state';
-import type { RewindFailure } from '../../lab/browser-session/page-lab';
-import { openPageRun } from '../../lab/browser-session/page-run';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
-import { type RewindControl, rewindPageLab } from '../../lab/browser-session/rewind-page-lab';
-import { matchesParent } from '../../lab/runs/branch';
-import { buildThumbnail } from '../../lab/runs/run-thumbnail';
-import { saveRunBeforeUndo } from '../../lab/runs/saved-runs';
+} from '#simulator/lab/browser-session/lab-state.ts';
+import type { RewindFailure } from '#simulator/lab/browser-session/page-lab.ts';
+import { openPageRun } from '#simulator/lab/browser-session/page-run.ts';
+import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
+import { type RewindControl, rewindPageLab } from '#simulator/lab/browser-session/rewind-page-lab.ts';
+import { matchesParent } from '#simulator/lab/runs/branch.ts';
+import { buildThumbnail } from '#simulator/lab/runs/run-thumbnail.ts';
+import { saveRunBeforeUndo } from '#simulator/lab/runs/saved-runs.ts';
 import { onHashChange } from '../browser/address';
 import { IS_EMBED } from '../browser/embedding';
 import { ask } from '../browser/question-toast';

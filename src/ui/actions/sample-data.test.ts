@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { create } from '../../lab/node-lab';
-import { captureRun } from '../../lab/runs/run-file';
-import { encodeRunLink } from '../../lab/runs/run-link';
-import { storageHeadline } from '../../trace/headlines/storage-headline';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import { writeUntil } from './sample-data';
 
 const node = nodeId('n2');

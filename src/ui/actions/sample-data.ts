@@ -1,9 +1,9 @@
 // Sample keys with values of various types, and the writes that fill a node's memtables.
-import type { NodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/sample-writes';
+import type { NodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { FILL_CLIENT, SMALL_PRINT } from '#simulator/trace/story/sample-writes.ts';
 
 export interface Sample {
   readonly key: string;

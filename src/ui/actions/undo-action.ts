@@ -1,5 +1,5 @@
 // The actions Undo and Redo. rewind.ts, which loads on demand, does their work.
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError } from '../browser/toast';
 import { actionText } from '../playback/queue';

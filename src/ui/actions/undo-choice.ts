@@ -1,6 +1,6 @@
 // Says what Undo and Redo would do, or why they cannot.
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { toast } from '../browser/toast';
 import { actionText, queuedActions } from '../playback/queue';
 import { playbackOf } from '../playback/store';

@@ -2,7 +2,7 @@
 
 import { useEffect, useId, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { STAGE_NAMES } from '../../base/view-names';
+import { STAGE_NAMES } from '#base/view-names.ts';
 import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';

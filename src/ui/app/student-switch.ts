@@ -1,5 +1,5 @@
 // Leaves a student's work when another tab signs in somebody else. Each change was saved as it was made.
-import { studentText } from '../../course/assignments/student-id';
+import { studentText } from '#course/assignments/student-id.ts';
 import { currentHash, redirect } from '../browser/address';
 import { toast } from '../browser/toast';
 import { progressNameOf } from '../session/active-lesson';

@@ -1,8 +1,8 @@
 // Opens the page's main lab once, and replaces it when the user creates a new cluster.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { createPageLab, onLabReplaced, openStandIn, type PageLab } from '../../lab/browser-session/page-lab';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { createPageLab, onLabReplaced, openStandIn, type PageLab } from '#simulator/lab/browser-session/page-lab.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import type { Page } from '../context/page-context';

@@ -1,7 +1,7 @@
 // Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster.
 
 import { useEffect, useState } from 'react';
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { currentHash, entryState, onEntryChange, onHashChange, redirect, writeEntry } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
@@ -127,7 +127,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
       () =>
         Promise.all([
-          import('../../course/grading/task'),
+          import('#course/grading/task.ts'),
           import('../features/course/exercises/open-exercise'),
           loadWork(),
         ]),
@@ -166,7 +166,9 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
     showRun(open.id);
     return true;
   }
-  const { decodeLessonLink, decodeRunLink } = await withChunkRetry(() => import('../../lab/runs/run-link'), { signal });
+  const { decodeLessonLink, decodeRunLink } = await withChunkRetry(() => import('#simulator/lab/runs/run-link.ts'), {
+    signal,
+  });
   if (signal.aborted) return false;
   const lesson = decodeLessonLink(hash);
   if (lesson !== undefined) return openOwnLesson(lesson, hash, signal);

@@ -2,14 +2,14 @@
 // after a reload. The main cluster itself resumes from its journal.
 
 import { z } from 'zod';
-import { labTime, nodeId, requestId } from '../../base/ids';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { MECHANISMS, STAGES } from '../../base/view-names';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { onPageHidden } from '../../lab/browser-session/page-hidden';
-import { isStandIn } from '../../lab/browser-session/page-lab';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
-import { parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { labTime, nodeId, requestId } from '#base/ids.ts';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { MECHANISMS, STAGES } from '#base/view-names.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
+import { isStandIn } from '#simulator/lab/browser-session/page-lab.ts';
+import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
+import { parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import { currentHash } from '../browser/address';
 import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';

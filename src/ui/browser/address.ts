@@ -1,7 +1,7 @@
 // The only module that uses the browser's address and history. src/ui/state/routes.ts says what an address means, and
 // view-history.ts there decides when a view gets a history entry.
 
-import { onPageHidden } from '../../lab/browser-session/page-hidden';
+import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
 import { type Entry, HistoryWriter } from './history-writer';
 import { repairShortLink } from './short-link';
 

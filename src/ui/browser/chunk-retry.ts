@@ -1,6 +1,6 @@
 // Retries failed downloads of lazily loaded chunks. The user chooses to retry or cancel in chunk-error.tsx.
 import { create } from 'zustand';
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
 
 interface FailedLoad {
   readonly retry: () => void;

@@ -2,8 +2,8 @@
 // advances smoothly, but never past the lab's clock. Frames run at the display's rate only while something is moving;
 // otherwise there is one per change. With reduced motion there are two per second.
 import { useEffect, useEffectEvent } from 'react';
-import { type LabTime, labTime } from '../../base/ids';
-import type { Tempo } from '../../lab/playback/lesson-tempo';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
 import { useRethrow } from './use-rethrow';
 
 /** Draws lab time `at`. Returns the lab time of the next frame it needs: `at` while animating, Infinity for none. */

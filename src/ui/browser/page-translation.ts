@@ -8,7 +8,7 @@
 // This module notes what a translator changes. Just before React touches a translated sentence, it puts the sentence
 // back as React left it, and the translator then translates it again. Until a translator acts, it only watches.
 
-import { groupBy } from '../../base/collections';
+import { groupBy } from '#base/collections.ts';
 
 /** A sentence continues through these elements, so a translation can move words into them and out of them. */
 const INLINE_TAGS = new Set('A ABBR B BDI BUTTON CODE EM I KBD MARK S SMALL SPAN STRONG SUB SUP TIME'.split(' '));

@@ -1,7 +1,7 @@
 // Undoes what mail and chat programs do to a short link: more percent-encoding, line breaks, and the punctuation of the
 // sentence around it.
 
-/** These have a payload, which src/lab/runs/run-link.ts repairs, or a key. */
+/** These have a payload, which src/simulator/lab/runs/run-link.ts repairs, or a key. */
 const LONG_LINK = /^#(run|own-lesson|assignment|compare|teach)(=|%(25)*3D)/i;
 const ENCODED_AGAIN = /^#[\w-]+%(25)*(3D|2F)/i;
 /** White space, a soft hyphen or a character of zero width, as the browser encodes it. */

@@ -1,6 +1,6 @@
 // Reads and saves small text files, such as assignments and lessons.
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { decodeText } from '../../base/text/decode-text';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { decodeText } from '#base/text/decode-text.ts';
 import { toFileName } from '../format/file-name';
 import { download } from './download';
 import { toast } from './toast';

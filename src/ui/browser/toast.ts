@@ -1,6 +1,6 @@
 // Toast notifications. Loads sonner lazily to keep it out of the first paint.
 import type { ExternalToast, toast as sonnerToast } from 'sonner';
-import { thrownMessage } from '../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { announce } from '../announcer/announcer';
 
 let connect: (show: typeof sonnerToast) => void;

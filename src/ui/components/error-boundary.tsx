@@ -1,7 +1,7 @@
 // Contains an exception in one part of the page. The cluster runs outside React, so it is not affected.
 
 import { Component, type ReactNode, useState } from 'react';
-import { thrownMessage } from '../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { CLUSTER_ROUTE, useRoute } from '../state/routes';

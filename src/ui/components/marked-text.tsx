@@ -1,5 +1,5 @@
 // Draws a shortened key, and emphasises the parts that distinguish it from the others.
-import type { ShortText } from '../../trace/text/short-value';
+import type { ShortText } from '#simulator/trace/text/short-value.ts';
 
 export function MarkedText({ short }: { readonly short: ShortText }) {
   const parts = short.parts.map(({ text, isMarked }, index) =>

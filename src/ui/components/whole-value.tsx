@@ -1,7 +1,7 @@
 // Shows a value in full, including what lies beyond its preview in the trace.
 import { type ReactNode, useMemo } from 'react';
-import { findWholeValue } from '../../lab/inspection/whole-values';
-import type { ValueSummary } from '../../trace/events/event';
+import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
 import { useLab } from '../context/lab-context';
 import { useKeyRecords } from '../context/use-key-records';
 import { bytesText } from '../format/numbers';

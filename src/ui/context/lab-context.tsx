@@ -1,7 +1,7 @@
 // React context that provides the lab, its displayed view and its actions.
 
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
-import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
+import type { LabStatus, ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { type Actions, createActions } from '../actions/actions';
 import { driveReplay } from '../playback/replay';
 import { playbackOf } from '../playback/store';

@@ -1,8 +1,8 @@
 // Node lists for the live cluster and the displayed time, and colour indexes that stay stable as nodes join and leave.
-import type { NodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { nodesRemovedBy } from '../../trace/projections/ring';
-import type { ClusterView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { nodesRemovedBy } from '#simulator/trace/projections/ring.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { ViewSource } from '../playback/view-source';
 import { useLab, useViewSelector, useViewSource } from './lab-context';
 

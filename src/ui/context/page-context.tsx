@@ -1,8 +1,8 @@
 // React context for page-level operations: replacing the cluster, opening runs and taking over from another tab.
 
 import { createContext, useContext } from 'react';
-import type { CreateOptions, RingsideGlobal } from '../../lab/api/lab-api';
-import type { StartControl } from '../../lab/conductor-client/worker-conductor';
+import type { CreateOptions, RingsideGlobal } from '#simulator/lab/api/lab-api.ts';
+import type { StartControl } from '#simulator/lab/conductor-client/worker-conductor.ts';
 import { isOpeningOtherRun, useRuns } from '../state/runs';
 import { useViewSelector } from './lab-context';
 

@@ -1,7 +1,7 @@
 // A hook that queries the nodes for data that is not in the trace, such as disk contents. It is idle without a query.
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import type { LabTime } from '../../base/ids';
-import type { Query } from '../../lab/inspection/queries';
+import type { LabTime } from '#base/ids.ts';
+import type { Query } from '#simulator/lab/inspection/queries.ts';
 import { type Inspection, InspectionSource, NOT_INSPECTED } from '../state/inspection-source';
 import { useLoadingPicture } from '../state/loading-pictures';
 import { createInspector } from '../state/prepared-inspector';

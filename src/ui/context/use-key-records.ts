@@ -1,7 +1,7 @@
 // A hook that reads one key's replicas and hints from the nodes' disks.
 import { useMemo } from 'react';
-import { MAX_INSPECTED_NODES } from '../../lab/inspection/queries';
-import { ringOf } from '../../lab/settings/ring-queries';
+import { MAX_INSPECTED_NODES } from '#simulator/lab/inspection/queries.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { useLab, useViewSelector } from './lab-context';
 import { useInspection } from './use-inspection';
 

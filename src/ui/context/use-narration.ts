@@ -1,7 +1,7 @@
 // Gives components the captions, and the subject of the screen.
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert } from '#base/collections.ts';
 import { type Narrated, narrated } from '../playback/narrated';
 import type { Choices, Subject } from '../playback/playback';
 import { playbackOf } from '../playback/store';

@@ -1,9 +1,9 @@
 // The controls that a view offers on behalf of a feature. The page passes them in, because views do not import features.
 
 import { type ComponentType, createContext, useContext } from 'react';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { Beat } from '../../trace/story/beat';
-import type { TrafficMark } from '../../trace/views/views';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 
 export interface ViewControls {
   readonly TrafficButton: ComponentType<{ readonly size?: 'small'; readonly className?: string }>;

@@ -2,8 +2,8 @@
 
 import { ExternalLink } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { LabError, thrownMessage } from '../../base/lab-error';
-import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { decodeLessonLink, decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { LinkedRunPage } from '../app/layout/title-frame';
 import { ReplayProgress } from '../app/top-bar/replay-progress';
 import { useAppearance } from '../app/use-appearance';
@@ -130,7 +130,7 @@ async function openContent(hash: string): Promise<boolean> {
   const run = decodeRunLink(hash);
   if (run !== undefined) return openSharedRun(run);
   const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(() =>
-    Promise.all([import('../../course/grading/task'), import('../features/course/exercises/open-exercise')]),
+    Promise.all([import('#course/grading/task.ts'), import('../features/course/exercises/open-exercise')]),
   );
   const task = parseTaskLink(hash);
   if (task === undefined)

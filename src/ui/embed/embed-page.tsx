@@ -3,7 +3,7 @@
 
 import { EllipsisVertical, Eye, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
-import { STAGE_NAMES, STAGES } from '../../base/view-names';
+import { STAGE_NAMES, STAGES } from '#base/view-names.ts';
 import { trackFocus } from '../app/keyboard/focus';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import { CourseCard } from '../app/layout/course-card';

@@ -1,10 +1,10 @@
 // A comparison in another page's frame. Its designs open in the full page, in a new tab.
 
 import { type ReactNode, useState } from 'react';
-import { type Comparison, parseComparison } from '../../analysis/comparison/comparison';
-import { linkedComparisonText } from '../../analysis/comparison/experiments';
-import { LabError } from '../../base/lab-error';
-import type { Run } from '../../lab/runs/run-file';
+import { LabError } from '#base/lab-error.ts';
+import { type Comparison, parseComparison } from '#simulator/analysis/comparison/comparison.ts';
+import { linkedComparisonText } from '#simulator/analysis/comparison/experiments.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { toast } from '../browser/toast';
 import { ComparisonView } from '../features/laboratory/compare/comparison-view';
 import { LongComparison } from '../features/laboratory/compare/long-comparison';

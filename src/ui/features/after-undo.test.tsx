@@ -3,12 +3,12 @@
 
 import { assert, describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { nodeId } from '../../base/ids';
-import { requireTask } from '../../course/grading/task';
-import { draftFromFile } from '../../course/lessons/editing/draft';
-import { LESSON_FORMAT, LESSON_VERSION } from '../../course/lessons/lesson-schema';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { captureRun, endOfRun, type Run } from '../../lab/runs/run-file';
+import { nodeId } from '#base/ids.ts';
+import { requireTask } from '#course/grading/task.ts';
+import { draftFromFile } from '#course/lessons/editing/draft.ts';
+import { LESSON_FORMAT, LESSON_VERSION } from '#course/lessons/lesson-schema.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { captureRun, endOfRun, type Run } from '#simulator/lab/runs/run-file.ts';
 import { createActions } from '../actions/actions';
 import { useReplay } from '../playback/rerun-playback';
 import { branchFromLesson, startLesson } from '../session/commands';

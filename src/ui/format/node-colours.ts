@@ -1,6 +1,6 @@
 // Assigns each node a stable colour by index. There are twelve colours, none of them red, amber or green; further nodes
 // reuse them with a pattern. Use them only to identify ranges or clock entries, and always with the node's name.
-import { DISTINCT_NUMBERS as COLOURS } from '../../trace/projections/cluster';
+import { DISTINCT_NUMBERS as COLOURS } from '#simulator/trace/projections/cluster.ts';
 
 const PATTERNS = ['solid', 'striped', 'dotted'] as const;
 

@@ -1,9 +1,9 @@
 // Formats lab times, durations, speeds, sizes and lists of nodes.
 
-import { countOf } from '../../base/text/count-of';
-import { joinWithAnd } from '../../base/text/format-list';
-import type { Speed } from '../../lab/api/lab-api';
-import { instantText } from '../../trace/text/units';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { Speed } from '#simulator/lab/api/lab-api.ts';
+import { instantText } from '#simulator/trace/text/units.ts';
 
 /** Formats a lab time: `12.480 s`, `2:57:17.691`. The time can be negative on a skewed clock. */
 export function clockText(us: number, decimals: 3 | 6 = 3): string {

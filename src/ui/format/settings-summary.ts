@@ -1,8 +1,8 @@
 // Short summaries of cluster settings.
 
-import { countOf } from '../../base/text/count-of';
-import type { Settings } from '../../trace/events/event';
-import { designName } from '../../trace/text/shared-text';
+import { countOf } from '#base/text/count-of.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { designName } from '#simulator/trace/text/shared-text.ts';
 
 export const summarizeSettings = (s: Settings) => ({
   quorum: `N${s.n} R${s.r} W${s.w}`,

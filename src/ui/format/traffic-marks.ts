@@ -1,7 +1,7 @@
 // Names the marks of the traffic plot.
-import { truncateMiddle } from '../../base/text/truncate';
-import { kindOfMark } from '../../trace/traffic/outcomes';
-import type { MarkKind, TrafficMark } from '../../trace/views/views';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { kindOfMark } from '#simulator/trace/traffic/outcomes.ts';
+import type { MarkKind, TrafficMark } from '#simulator/trace/views/views.ts';
 import { durationText } from './numbers';
 
 export const MARK_NAMES: Readonly<Record<MarkKind, string>> = {

@@ -1,9 +1,9 @@
 // Converts between input text and stored values.
-import { keepsDigits } from '../../base/text/json-number';
-import { type JsonText, parseJson } from '../../base/text/json-text';
-import type { PlainValue } from '../../lab/api/lab-api';
-import { isPreviewTruncated } from '../../lab/inspection/whole-values';
-import type { Clock, ValueSummary } from '../../trace/events/event';
+import { keepsDigits } from '#base/text/json-number.ts';
+import { type JsonText, parseJson } from '#base/text/json-text.ts';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { isPreviewTruncated } from '#simulator/lab/inspection/whole-values.ts';
+import type { Clock, ValueSummary } from '#simulator/trace/events/event.ts';
 
 export type ValueType = 'auto' | 'string' | 'json' | 'bytes';
 

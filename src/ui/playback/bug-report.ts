@@ -1,7 +1,7 @@
 // Saves the displayed run as the Share dialog does, without any of its components. Error boundaries load this on demand.
 
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { serialiseRun } from '../../lab/runs/run-file';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import { saveJson } from '../browser/download';
 import { captureViewState, makeChoice } from '../state/ui-store';
 import { capturePageRun } from './capture';

@@ -1,10 +1,10 @@
 // How long a caption stays, and how fast its messages travel.
-import { isLargeCluster } from '../../base/cluster-size';
-import { type LabTime, labTime } from '../../base/ids';
-import type { TraceLog } from '../../trace/log/trace-log';
-import type { Beat } from '../../trace/story/beat';
-import { type CaptionedBeat, captionText } from '../../trace/story/captioned-beat';
-import { wordCount } from '../../trace/story/statements/wording';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { wordCount } from '#simulator/trace/story/statements/wording.ts';
 
 export const MIN_CAPTION_MS = 1200;
 

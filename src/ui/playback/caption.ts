@@ -1,10 +1,10 @@
 // Chooses the beat of the story that is the stage's caption.
-import { isLargeCluster } from '../../base/cluster-size';
-import { isAutoSpeed } from '../../lab/playback/replay-pace';
-import { requestsUnderWay } from '../../trace/facts/request-progress';
-import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
-import { isBadNews, isDecisive, isSetback } from '../../trace/story/step-kinds';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
+import { requestsUnderWay } from '#simulator/trace/facts/request-progress.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { isBadNews, isDecisive, isSetback } from '#simulator/trace/story/step-kinds.ts';
 import type { ViewPosition } from '../state/ui-store';
 import { traceIndexOf } from '../state/view-at';
 import { MIN_CAPTION_MS, readingMs } from './caption-time';

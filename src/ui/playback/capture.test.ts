@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { handleForPrograms } from '../../lab/browser-session/global-lab';
-import { create } from '../../lab/node-lab';
+import { handleForPrograms } from '#simulator/lab/browser-session/global-lab.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { useRuns } from '../state/runs';
 import { capturePageRun } from './capture';
 import { modeOf } from './clock';

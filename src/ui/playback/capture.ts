@@ -1,6 +1,6 @@
 // Captures the run of a lab on the page. This is apart from the store, so that the run format loads only on demand.
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { captureStoppedRun, type Run, type RunSelection } from '../../lab/runs/run-file';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { captureStoppedRun, type Run, type RunSelection } from '#simulator/lab/runs/run-file.ts';
 import { holdClock } from './store';
 
 /** Holds the clock meanwhile, and leaves every other hold or pause as it is. Rejects like `captureRun`. */

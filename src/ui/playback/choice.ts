@@ -1,5 +1,5 @@
 // The user's last choice: how it is stamped, and when it ends.
-import { isLoadRequest } from '../../base/load-request-ids';
+import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { ChoiceChanges } from '../state/ui-store';
 import { viewAt } from '../state/view-at';
 import { captionKeyOf, isInHistory, type Narrative, namedSubject, narrated } from './narrated';

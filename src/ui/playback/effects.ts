@@ -1,10 +1,10 @@
 // Runs one lab's playback: feeds `step` with inputs, and performs its effects. No other module of the UI may call the
 // lab's `play`, `pause`, `speed` or `narrate`.
 import { createStore, type StoreApi } from 'zustand';
-import { assertUnreachable } from '../../base/assert';
-import { LabError } from '../../base/lab-error';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { reconnects } from '../../trace/facts/pending-repair';
+import { assertUnreachable } from '#base/assert.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { reconnects } from '#simulator/trace/facts/pending-repair.ts';
 import { unreadBeats } from './caption';
 import type { Effect, Input } from './messages';
 import {

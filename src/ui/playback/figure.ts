@@ -1,10 +1,10 @@
 // Chooses the Overview's figure from the captions. The choice depends only on the captions so far, so a rewound run, a
 // link and a slide show the figure that the live run had.
-import { isLoadRequest } from '../../base/load-request-ids';
-import type { Mechanism } from '../../base/view-names';
-import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
-import { isAboutConcurrentWrites, isOneOf, type Kinds } from '../../trace/story/step-kinds';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { Mechanism } from '#base/view-names.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { isAboutConcurrentWrites, isOneOf, type Kinds } from '#simulator/trace/story/step-kinds.ts';
 
 const FALLBACKS: Kinds = ['node-skipped', 'hint-stored'];
 

@@ -1,8 +1,8 @@
 // The inputs and effects of playback's `step`.
 
-import type { Speed } from '../../lab/api/lab-api';
-import type { LabEvent } from '../../trace/events/event';
-import type { Beat } from '../../trace/story/beat';
+import type { Speed } from '#simulator/lab/api/lab-api.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { ChoiceChanges, ViewPosition } from '../state/ui-store';
 import type { FeatureHold, Narration, Turn } from './playback';
 

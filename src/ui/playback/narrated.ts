@@ -1,15 +1,15 @@
 // What the screen says and shows, as a pure function of the story, the playhead and the user's choices. No store holds
 // the result, and nothing writes it back.
 
-import { isLoadRequest } from '../../base/load-request-ids';
-import { type Mechanism, parseMechanism, parseStage } from '../../base/view-names';
-import type { ViewChange } from '../../lab/runs/run-file';
-import { keyStateOf } from '../../trace/facts/replicas';
-import { keyHeadlineText } from '../../trace/headlines/key-headline';
-import { type Beat, keyNamedBy } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
-import { isBadNews } from '../../trace/story/step-kinds';
-import type { ClusterView } from '../../trace/views/views';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { type Mechanism, parseMechanism, parseStage } from '#base/view-names.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { keyHeadlineText } from '#simulator/trace/headlines/key-headline.ts';
+import { type Beat, keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { isBadNews } from '#simulator/trace/story/step-kinds.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { figureOfCaption } from './figure';
 import type { Choice, Choices, Playback, Subject } from './playback';
 import { subjectIn } from './subject';

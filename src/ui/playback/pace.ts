@@ -1,11 +1,11 @@
 // Decides how fast a running clock goes: slowly enough for each caption, and quickly while an action waits.
 
-import { isAutoSpeed, messageSecondsOf } from '../../lab/playback/replay-pace';
-import type { LabEvent } from '../../trace/events/event';
-import { changesFaults } from '../../trace/facts/faults';
-import { hasTraffic, isUnderWay, requestsUnderWay } from '../../trace/facts/request-progress';
-import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
+import { isAutoSpeed, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { changesFaults } from '#simulator/trace/facts/faults.ts';
+import { hasTraffic, isUnderWay, requestsUnderWay } from '#simulator/trace/facts/request-progress.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { unreadBeats } from './caption';
 import { followMessages, shareOfTime } from './caption-time';
 import { type Narration, NOT_FOLLOWING, type Now, type Pace, type Playback, type Wait } from './playback';

@@ -1,9 +1,9 @@
 // @module-tag long
 // Drives the real playback and a real lab with random inputs, and compares them with what the user has asked for.
 import { expect, it } from 'vitest';
-import { labTime } from '../../base/ids';
-import { logUniform, pick, randomStream } from '../../base/random';
-import { sweep } from '../../base/testing/sweep';
+import { labTime } from '#base/ids.ts';
+import { logUniform, pick, randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
 import type { Hold, Turn } from './playback';
 import { openSimulatedPage } from './testing/simulated-page';
 

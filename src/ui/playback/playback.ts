@@ -1,14 +1,14 @@
 // The state of one lab's playback, and what `step` may know about the present.
 
-import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
-import type { Mechanism, Stage } from '../../base/view-names';
-import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
-import type { Tempo } from '../../lab/playback/lesson-tempo';
-import type { ViewChange } from '../../lab/runs/run-file';
-import type { LabEvent } from '../../trace/events/event';
-import type { TraceLog } from '../../trace/log/trace-log';
-import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
+import { type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
+import type { Mechanism, Stage } from '#base/view-names.ts';
+import type { LabStatus, ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
+import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import type { ViewPosition } from '../state/ui-store';
 
 /** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { writeOverlapping } from '../../trace/facts/request-progress';
+import { writeOverlapping } from '#simulator/trace/facts/request-progress.ts';
 import { actionText, queuedActions } from './queue';
 import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
 

@@ -1,11 +1,11 @@
 // On the page, a click means "and then". Narration slows the clock so much that two clicks which are seconds apart would
 // otherwise overlap in the cluster. So an action waits until the requests before it are over, and the cluster has
 // recovered from a fault that has ended. The Lab API has no such queue.
-import { isLoadRequest } from '../../base/load-request-ids';
-import type { LabEvent } from '../../trace/events/event';
-import { isRepairPending, reconnects } from '../../trace/facts/pending-repair';
-import { hasTraffic, isUnderWay } from '../../trace/facts/request-progress';
-import { isMerkleSample, SAMPLE_CLIENT } from '../../trace/story/sample-writes';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { isRepairPending, reconnects } from '#simulator/trace/facts/pending-repair.ts';
+import { hasTraffic, isUnderWay } from '#simulator/trace/facts/request-progress.ts';
+import { isMerkleSample, SAMPLE_CLIENT } from '#simulator/trace/story/sample-writes.ts';
 import { type Action, hasEnded, type Now, type Queue, type Turn, type Wait } from './playback';
 
 const MAX_QUEUED_PER_CLIENT = 8;

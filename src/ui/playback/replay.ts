@@ -1,7 +1,7 @@
 // Moves the playhead through history while it is playing.
 
-import type { LabTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { LabTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { frameClock } from '../browser/frame-clock';
 import { type PlaybackSegment, useUiStore, type ViewPosition } from '../state/ui-store';
 import { neighbour } from './caption';

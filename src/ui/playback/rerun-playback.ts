@@ -2,10 +2,10 @@
 // need no warning that the view is in the past.
 
 import { create } from 'zustand';
-import { type LabTime, labTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { SETTLED_AFTER_US } from '../../lab/browser-session/replay-progress';
-import { isAutoSpeed } from '../../lab/playback/replay-pace';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { SETTLED_AFTER_US } from '#simulator/lab/browser-session/replay-progress.ts';
+import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
 import { currentHash } from '../browser/address';
 import { type Runs, replayProgressOf, useRuns } from '../state/runs';
 import { useUiStore, type ViewPosition } from '../state/ui-store';

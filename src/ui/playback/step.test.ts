@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { labTime } from '../../base/ids';
+import { labTime } from '#base/ids.ts';
 import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
 
 const MINUTE_MS = 60_000;

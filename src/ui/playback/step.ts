@@ -1,9 +1,9 @@
 // Playback as a pure function. Each step catches up with the present, applies its input, and then decides in turn on the
 // caption, the queue, the picture, the holds and the pace.
 
-import { assertUnreachable } from '../../base/assert';
-import { isAutoSpeed } from '../../lab/playback/replay-pace';
-import { hasWorkUnderWay } from '../../trace/facts/request-progress';
+import { assertUnreachable } from '#base/assert.ts';
+import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
+import { hasWorkUnderWay } from '#simulator/trace/facts/request-progress.ts';
 import { mainEventBefore } from '../state/view-at';
 import * as captions from './caption';
 import { choose, expireChoice, firstChoice } from './choice';

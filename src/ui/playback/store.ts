@@ -3,9 +3,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { ObservableLab, Speed } from '../../lab/api/lab-api';
-import { hasProgram, onFirstProgramCall } from '../../lab/browser-session/global-lab';
-import { onWatchedElsewhere } from '../../lab/tabs/relay';
+import type { ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
+import { hasProgram, onFirstProgramCall } from '#simulator/lab/browser-session/global-lab.ts';
+import { onWatchedElsewhere } from '#simulator/lab/tabs/relay.ts';
 import { showError } from '../browser/toast';
 import { useLoadingPictures } from '../state/loading-pictures';
 import { labOf, useRuns } from '../state/runs';

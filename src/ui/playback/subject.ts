@@ -1,9 +1,9 @@
 // Completes the subject of the screen: the one key and the one request that every part of it shows. The views' models
 // take both as given.
-import type { RequestId } from '../../base/ids';
-import { isLoadRequest } from '../../base/load-request-ids';
-import type { Beat } from '../../trace/story/beat';
-import type { ClusterView, KeyView } from '../../trace/views/views';
+import type { RequestId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView, KeyView } from '#simulator/trace/views/views.ts';
 import { isLoaded } from '../selectors/subject';
 import type { StepChoice, Subject } from './playback';
 

@@ -1,14 +1,14 @@
 // Provides one cluster view, live or historical, that all panels share so that they stay consistent. It refreshes at
 // once after a user action, is throttled otherwise, and does not refresh in a hidden tab or during an import.
 
-import { isLargeCluster } from '../../base/cluster-size';
-import { type LabTime, labTime } from '../../base/ids';
-import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
-import { isAutoSpeed, replayPace } from '../../lab/playback/replay-pace';
-import type { LabEvent } from '../../trace/events/event';
-import { classOf, severityOf } from '../../trace/events/event-class';
-import { isRoutine } from '../../trace/events/routine';
-import type { ClusterView } from '../../trace/views/views';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { LabStatus, ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { isAutoSpeed, replayPace } from '#simulator/lab/playback/replay-pace.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { classOf, severityOf } from '#simulator/trace/events/event-class.ts';
+import { isRoutine } from '#simulator/trace/events/routine.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { frameClock } from '../browser/frame-clock';
 import { useIsImporting } from '../state/importing';
 import { useUiStore, type ViewPosition } from '../state/ui-store';

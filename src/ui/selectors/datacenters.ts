@@ -1,5 +1,5 @@
 // The datacenters of a cluster, which the page calls regions.
-import type { Settings } from '../../trace/events/event';
+import type { Settings } from '#simulator/trace/events/event.ts';
 
 /** The consistency levels that a client in a region chooses between, from the nearest replicas to the farthest. */
 export const REGION_LEVELS = ['local_quorum', 'quorum', 'each_quorum'] as const;

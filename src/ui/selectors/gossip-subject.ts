@@ -1,9 +1,9 @@
 // Decides which nodes the Gossip view is about. Where no caption names them, it follows the selection.
-import type { NodeId } from '../../base/ids';
-import { type Focus, type GossipState, resolveFocus, unreachedBy } from '../../trace/headlines/gossip-focus';
-import { gossipHeadline } from '../../trace/headlines/gossip-headline';
-import type { Beat } from '../../trace/story/beat';
-import type { ClusterView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { type Focus, type GossipState, resolveFocus, unreachedBy } from '#simulator/trace/headlines/gossip-focus.ts';
+import { gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Selected } from './subject';
 
 /** Returns the node whose heartbeat the Gossip view follows, and its observer. Undefined for an empty cluster. */

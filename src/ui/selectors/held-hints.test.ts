@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId } from '../../base/ids';
-import { defaultSettings } from '../../lab/settings/validate-settings';
-import type { HintsView, HintView } from '../../trace/views/views';
+import { labTime, nodeId } from '#base/ids.ts';
+import { defaultSettings } from '#simulator/lab/settings/validate-settings.ts';
+import type { HintsView, HintView } from '#simulator/trace/views/views.ts';
 import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from './held-hints';
 
 const hint = (holder: string, owner: string, key = 'k', over: Partial<HintView> = {}): HintView => ({

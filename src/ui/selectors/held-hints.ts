@@ -1,8 +1,8 @@
 // Describes stored hints: holder, intended recipient, age and expiry (rule 26).
-import type { NodeId } from '../../base/ids';
-import { countOf } from '../../base/text/count-of';
-import type { Settings } from '../../trace/events/event';
-import type { HintsView, HintView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { HintsView, HintView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../format/numbers';
 
 export const hintsHeldBy = (hints: HintsView, holder: NodeId): readonly HintView[] =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { foldOf } from '../../trace/testing/plain-view';
-import { clock, dot, ms, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
+import { foldOf } from '#simulator/trace/testing/plain-view.ts';
+import { clock, dot, ms, req, sibling, TraceBuilder, value } from '#simulator/trace/testing/trace-builder.ts';
 import { describeKeyNote, falseSiblingsIn, findMergeNote } from './key-notes';
 
 const emitMinted = (trace: TraceBuilder, dotText: string, context: string, text?: string) =>

@@ -1,7 +1,7 @@
 // Describes events in a key's history, such as merges and tombstone purges, and finds the versions they affected.
 
-import { covers } from '../../trace/events/causality';
-import type { KeyNote, KeyView, VersionNode } from '../../trace/views/views';
+import { covers } from '#simulator/trace/events/causality.ts';
+import type { KeyNote, KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import { clockText } from '../format/numbers';
 import { valuePreviewText, vectorClockText } from '../format/values';
 

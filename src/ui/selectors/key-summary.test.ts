@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { create } from '../../lab/node-lab';
-import type { Settings } from '../../trace/events/event';
-import { keyStateOf } from '../../trace/facts/replicas';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { replicaStatus } from './key-summary';
 
 /** Writes the same key on both sides of a partition, one second apart. */

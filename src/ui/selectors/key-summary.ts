@@ -1,6 +1,6 @@
-import type { KeyView } from '../../trace/views/views';
+import type { KeyView } from '#simulator/trace/views/views.ts';
 
-export { compareCpVersions, isWrittenLater, replicaStatus } from '../../trace/facts/replicas';
+export { compareCpVersions, isWrittenLater, replicaStatus } from '#simulator/trace/facts/replicas.ts';
 
 /** Returns version labels such as `D3 D4` in creation order. A version that the view no longer has shows its id. */
 export function versionLabelsText(key: KeyView, ids: readonly string[]): string {

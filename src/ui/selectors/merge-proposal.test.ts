@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { PlainValue } from '../../lab/api/lab-api';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { changesText } from '../features/debugger/sibling-text';
 import { alternativeProposal, describeProposal, findResurrected, proposeMerge, safeMergeValue } from './merge-proposal';
 

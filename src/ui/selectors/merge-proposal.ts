@@ -1,10 +1,10 @@
 // Proposes a value to replace siblings: a three-way merge, or else their union, which may resurrect removed items.
 
-import { findIdentityField, itemIdOf } from '../../base/identity-field';
-import { joinWithAnd } from '../../base/text/format-list';
-import { truncateMiddle } from '../../base/text/truncate';
+import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import type { SiblingAncestry } from '../../conflicts/common-ancestor';
-import type { PlainValue } from '../../lab/api/lab-api';
 import { isJsonObject, unionOf } from './sibling-union';
 
 export interface MergeProposal {

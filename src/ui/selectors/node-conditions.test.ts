@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, type NodeId, nodeId } from '../../base/ids';
-import type { ClusterView } from '../../trace/views/views';
+import { labTime, type NodeId, nodeId } from '#base/ids.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { clockAndDiskLabels, diskFullText, diskLatencyText, ringRole } from './node-conditions';
 
 const member = (id: string) => ({ id: nodeId(id), capacity: 1, rack: undefined });

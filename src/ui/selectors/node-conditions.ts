@@ -1,7 +1,7 @@
 // Short descriptions of a node's clock and disk faults and its role in a ring change.
-import type { NodeId } from '../../base/ids';
-import { countOf } from '../../base/text/count-of';
-import type { ClusterView, NodeView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { ClusterView, NodeView } from '#simulator/trace/views/views.ts';
 import { clockText, durationText } from '../format/numbers';
 
 type Clock = NonNullable<NodeView['clock']>;
@@ -64,7 +64,7 @@ export const isRemoved = ({ ring: { members, joining } }: Pick<ClusterView, 'rin
 export const isIsolated = ({ nodes, ring }: ClusterView, node: NodeId): boolean =>
   nodes.get(node)?.selfDoubt === true && ring.members.some(({ id }) => id !== node);
 
-export { isResponsive } from '../../trace/facts/faults';
+export { isResponsive } from '#simulator/trace/facts/faults.ts';
 
 /** Returns the label of a node's power button. */
 export const powerVerb = (isLive: boolean): string => (isLive ? 'Crash' : 'Restart');

@@ -1,10 +1,10 @@
 // Tests the explanations of requests that override the cluster's quorums, using real runs.
 import { expect, it } from 'vitest';
-import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
-import { TWO_REGIONS } from '../../lab/settings/region-presets';
-import { anomalyOf } from '../../trace/story/anomaly-text';
-import { whyRequest } from '../../trace/why/why';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
 import { adviceForMissedQuorum } from './quorum-shortfall';
 
 function explain(lab: ObservableLab, result: OperationResult) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
-import { RELOADED } from '../../trace/projections/requests';
+import { create } from '#simulator/lab/node-lab.ts';
+import { RELOADED } from '#simulator/trace/projections/requests.ts';
 import { adviceForMissedQuorum } from './quorum-shortfall';
 
 async function lastAdvice(lab: Awaited<ReturnType<typeof create>>) {

@@ -1,10 +1,10 @@
 // Says how to reach a missed quorum in the current cluster state.
 
-import type { NodeId } from '../../base/ids';
-import { countsOnlyHomeReplicas, resolveQuorum } from '../../lab/settings/quorum-queries';
-import { isCutEitherWay, isDown } from '../../trace/facts/faults';
-import { RELOADED } from '../../trace/projections/requests';
-import type { ClusterView, RequestView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countsOnlyHomeReplicas, resolveQuorum } from '#simulator/lab/settings/quorum-queries.ts';
+import { isCutEitherWay, isDown } from '#simulator/trace/facts/faults.ts';
+import { RELOADED } from '#simulator/trace/projections/requests.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 
 /** Returns undefined unless the request failed, or has an unknown outcome, for lack of replicas. */
 export function adviceForMissedQuorum(request: RequestView, view: ClusterView): string | undefined {

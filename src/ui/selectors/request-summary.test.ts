@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId, requestId } from '../../base/ids';
-import type { ReplicaView, RequestView } from '../../trace/views/views';
+import { labTime, nodeId, requestId } from '#base/ids.ts';
+import type { ReplicaView, RequestView } from '#simulator/trace/views/views.ts';
 import { failoverText, replicaRows, verdictOf } from './request-summary';
 
 const [n1, n2, n3, n4] = ['n1', 'n2', 'n3', 'n4'].map(nodeId) as [

@@ -1,7 +1,7 @@
 // Describes a request from the trace: its outcome, replica responses and fallbacks.
 
-import { returnedValues, returnedVersions, siblingValues } from '../../trace/events/response-values';
-import type { ReplicaView, RequestView } from '../../trace/views/views';
+import { returnedValues, returnedVersions, siblingValues } from '#simulator/trace/events/response-values.ts';
+import type { ReplicaView, RequestView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../format/numbers';
 
 export type Tone = 'ok' | 'warn' | 'bad' | 'running';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { create } from '../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { describeKeyMovement, describeKeysCopied } from './ring-change-summary';
 
 it('does not say that 0 % of the keys move when one node of many leaves', { tags: 'long' }, async () => {

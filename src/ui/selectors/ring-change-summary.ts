@@ -1,11 +1,11 @@
 // Describes ring changes. The share of keys that move is estimated from sample keys, so that it works on an empty
 // cluster, and is compared with `modulo` placement (rule 5).
-import { getOrInsert } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
-import { countOf } from '../../base/text/count-of';
-import { type Ring, ringOf } from '../../lab/settings/ring-queries';
-import type { RingChange, Settings } from '../../trace/events/event';
-import type { ClusterView } from '../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { type Ring, ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { RingChange, Settings } from '#simulator/trace/events/event.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 const SAMPLES = 2000;
 const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);

@@ -1,7 +1,7 @@
 // Computes the union of siblings as an editable suggestion. Arrays merge as sets and objects field by field; objects in
 // arrays are matched by id field.
-import { findIdentityField, itemIdOf } from '../../base/identity-field';
-import type { PlainValue } from '../../lab/api/lab-api';
+import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 
 type Fields = Readonly<Record<string, PlainValue>>;
 

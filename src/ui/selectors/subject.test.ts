@@ -1,15 +1,15 @@
 // What the views single out, above all in the course: the node and the key that each step's text names.
 import { describe, expect, it } from 'vitest';
-import { type LabTime, type NodeId, nodeId } from '../../base/ids';
-import { CHAPTERS } from '../../course/content/lessons/chapters';
-import { LESSONS } from '../../course/content/lessons/index';
-import { validateLesson } from '../../course/lessons/lesson';
-import { narrateLesson } from '../../course/lessons/narrate-lesson';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { create, replay } from '../../lab/node-lab';
-import type { Run } from '../../lab/runs/run-file';
-import { beatsOf } from '../../trace/story/story';
-import type { ClusterView } from '../../trace/views/views';
+import { type LabTime, type NodeId, nodeId } from '#base/ids.ts';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import { LESSONS } from '#course/content/lessons/index.ts';
+import { validateLesson } from '#course/lessons/lesson.ts';
+import { narrateLesson } from '#course/lessons/narrate-lesson.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { nodesInView } from '../context/nodes';
 import { currentChoices } from '../context/use-narration';
 import { narrated } from '../playback/narrated';

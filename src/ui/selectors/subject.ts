@@ -1,13 +1,13 @@
 // Decides which nodes, or which round of anti-entropy, a view is about. Where no caption names them, it chooses from the
 // selection and the state of the cluster. Playback decides the key and the request.
-import type { NodeId } from '../../base/ids';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import type { Settings } from '../../trace/events/event';
-import type { TracedRead } from '../../trace/headlines/read-steps';
-import { clientKeyOfRecord } from '../../trace/headlines/record-text';
-import type { RoundSubject } from '../../trace/story/beat';
-import { cutsBySender } from '../../trace/views/cut-matrix';
-import type { ClusterView, MerkleRoundView } from '../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { TracedRead } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
+import type { RoundSubject } from '#simulator/trace/story/beat.ts';
+import { cutsBySender } from '#simulator/trace/views/cut-matrix.ts';
+import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
 
 export interface Selected {
   readonly node?: NodeId | undefined;

@@ -1,6 +1,6 @@
 // Describes a tombstone's remaining grace period (rule 28).
-import type { Settings } from '../../trace/events/event';
-import type { VersionNode } from '../../trace/views/views';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { durationText } from '../format/numbers';
 
 /** Returns the remaining grace period in µs, or 0 if it has ended. */

@@ -1,10 +1,10 @@
 // The state of an open lesson, and what follows from it.
 
-import { CHAPTERS, type Chapter } from '../../course/content/lessons/chapters';
-import type { NarratedStep } from '../../course/lessons/narrate-lesson';
-import type { PreparedLesson } from '../../course/lessons/narration-client';
-import type { Move } from '../../course/lessons/task-schema';
-import type { Run } from '../../lab/runs/run-file';
+import { CHAPTERS, type Chapter } from '#course/content/lessons/chapters.ts';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
+import type { PreparedLesson } from '#course/lessons/narration-client.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { StepChoice } from '../playback/playback';
 import { assignedLessonName } from '../state/course-progress';
 import { useOwner } from '../state/enrolments';

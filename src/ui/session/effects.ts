@@ -1,10 +1,10 @@
 // Performs the session's effects on the runs, the playhead, the address and the browser's storage.
 
-import { assert } from '../../base/assert';
-import { labTime } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
-import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
-import { lessonTempo } from '../../lab/playback/lesson-tempo';
+import { assert } from '#base/assert.ts';
+import { labTime } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { type PreparedLesson, prepareLesson } from '#course/lessons/narration-client.ts';
+import { lessonTempo } from '#simulator/lab/playback/lesson-tempo.ts';
 import { currentHash, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { writeStored } from '../browser/local-storage';
@@ -149,7 +149,7 @@ async function verifyTrace({ run, recording }: ActiveLesson): Promise<void> {
   const lab = labOf(run);
   if (lab === undefined || lab.now() !== recording.until) return;
 
-  const { matchesTraceHash } = await withChunkRetry(() => import('../../lab/runs/run-file'));
+  const { matchesTraceHash } = await withChunkRetry(() => import('#simulator/lab/runs/run-file.ts'));
   if (!matchesTraceHash(recording, await lab.traceHash()))
     toast('A browser storage error changed this run, so it may not match the lesson text.');
 }

@@ -1,6 +1,6 @@
 // The learner's moves in a lesson's task. Each move reruns the step's scene with all the moves so far.
 
-import { MAX_MOVES, type Move } from '../../course/lessons/task-schema';
+import { MAX_MOVES, type Move } from '#course/lessons/task-schema.ts';
 import { toast } from '../browser/toast';
 import type { ActiveLesson, Attempt } from './active-lesson';
 import { runAttempt, shownLesson } from './commands';

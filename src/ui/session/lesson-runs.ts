@@ -1,9 +1,9 @@
 // Reruns a lesson's scenes with the learner's moves, and advances its runs.
-import { addTime, type LabTime } from '../../base/ids';
-import { type PreparedLesson, startNarrator } from '../../course/lessons/narration-client';
-import type { Move } from '../../course/lessons/task-schema';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { Run } from '../../lab/runs/run-file';
+import { addTime, type LabTime } from '#base/ids.ts';
+import { type PreparedLesson, startNarrator } from '#course/lessons/narration-client.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { changeRun, labOf, NOTHING_SAFE, setRunRoute, useRuns } from '../state/runs';
 import type { EffectOf } from './messages';

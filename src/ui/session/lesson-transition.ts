@@ -1,10 +1,10 @@
 // The part of the step function that plays a lesson. The lesson's run advances only to the current step, so no panel
 // can reveal a later outcome.
 
-import { type LabTime, labTime } from '../../base/ids';
-import type { NarratedStep } from '../../course/lessons/narrate-lesson';
-import type { Move } from '../../course/lessons/task-schema';
-import type { TimedCaption } from '../../lab/playback/lesson-tempo';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import type { TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';
 import type { ViewPosition } from '../state/ui-store';
 import {
   type ActiveLesson,

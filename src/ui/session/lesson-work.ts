@@ -1,7 +1,7 @@
 // The learner's work on the steps of the latest lesson. It is stored per tab, so that it survives a reload.
 
 import { z } from 'zod';
-import { MAX_MOVES, moveSchema } from '../../course/lessons/task-schema';
+import { MAX_MOVES, moveSchema } from '#course/lessons/task-schema.ts';
 import { readStored } from '../browser/local-storage';
 import { type ActiveLesson, attemptsId, attemptsKey } from './active-lesson';
 

@@ -1,10 +1,10 @@
 // The inputs and effects of the session's step function. All are plain data.
 
-import type { LabTime } from '../../base/ids';
-import type { Task } from '../../course/grading/task';
-import type { NarratedStep } from '../../course/lessons/narrate-lesson';
-import type { Move } from '../../course/lessons/task-schema';
-import type { Run } from '../../lab/runs/run-file';
+import type { LabTime } from '#base/ids.ts';
+import type { Task } from '#course/grading/task.ts';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { Scene } from '../state/lesson-scene';
 import type { RouteChange } from '../state/runs';
 import type { ViewPosition } from '../state/ui-store';

@@ -1,9 +1,9 @@
 // The state of an open exercise, which has its own run next to the main cluster.
 
-import type { LabTime } from '../../base/ids';
-import type { GoalResult } from '../../course/exercises/exercise';
-import type { StartedTask, StudentWork } from '../../course/grading/attempt';
-import type { Grade } from '../../course/grading/grading';
+import type { LabTime } from '#base/ids.ts';
+import type { GoalResult } from '#course/exercises/exercise.ts';
+import type { StartedTask, StudentWork } from '#course/grading/attempt.ts';
+import type { Grade } from '#course/grading/grading.ts';
 
 /** The current verdict on the student's attempt. */
 export type Check =

@@ -1,8 +1,8 @@
 // Narrates a lesson and starts its cluster before the user asks for it, so that the lesson opens at once.
 
-import { labTime } from '../../base/ids';
-import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
-import type { PageRun } from '../../lab/browser-session/page-run';
+import { labTime } from '#base/ids.ts';
+import { type PreparedLesson, prepareLesson } from '#course/lessons/narration-client.ts';
+import type { PageRun } from '#simulator/lab/browser-session/page-run.ts';
 import { preloadRun } from '../state/open-run';
 import { truncateRun } from './lesson-runs';
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseTaskLink } from '../../course/grading/task';
+import { parseTaskLink } from '#course/grading/task.ts';
 import { type Screen, screenOf, type Viewport } from './screen';
 import { INITIAL_SESSION } from './session';
 import { SimulatedPage } from './testing/simulated-page';

@@ -1,8 +1,8 @@
 // Decides the page's layout, its visible parts and the allowed actions.
 
-import { STAGES, type Stage } from '../../base/view-names';
-import type { Action } from '../../course/exercises/exercise';
-import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from '../../course/parts';
+import { STAGES, type Stage } from '#base/view-names.ts';
+import type { Action } from '#course/exercises/exercise.ts';
+import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from '#course/parts.ts';
 import { type ActiveLesson, currentScene, endsInLaboratory, isLessonFinished, mustAnswer } from './active-lesson';
 import type { OpenExercise } from './open-exercise';
 import {

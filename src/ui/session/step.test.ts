@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pick, type RandomStream, randomStream } from '../../base/random';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
 import { exerciseOf, experimentRunOf, lessonOf, runsOf, shownLessonOf } from './session';
 import { SimulatedPage } from './testing/simulated-page';
 

@@ -3,8 +3,8 @@
 import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { Action } from '../../course/exercises/exercise';
-import type { DiagramPart, PagePart } from '../../course/parts';
+import type { Action } from '#course/exercises/exercise.ts';
+import type { DiagramPart, PagePart } from '#course/parts.ts';
 import { NO_PARTS, type Screen, screenOf, showsInMainDiagram } from './screen';
 import { useSession } from './store';
 import { readViewport, watchViewport } from './viewport';

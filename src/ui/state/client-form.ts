@@ -1,12 +1,12 @@
 // One client's form state and how responses update it. The causal context is not here, and neither is what the client
 // last read or wrote: both come from the trace.
 
-import { dropOldest } from '../../base/collections';
-import type { RequestId } from '../../base/ids';
-import { errorMessageOf } from '../../base/lab-error';
-import { parseClientName } from '../../lab/api/client-requests';
-import type { OperationResult, PlainValue } from '../../lab/api/lab-api';
-import type { QuorumOptions } from '../../trace/events/event';
+import { dropOldest } from '#base/collections.ts';
+import type { RequestId } from '#base/ids.ts';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { parseClientName } from '#simulator/lab/api/client-requests.ts';
+import type { OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import type { QuorumOptions } from '#simulator/trace/events/event.ts';
 import { parseValueInput, toValueInput, type ValueType } from '../format/values';
 
 interface LastResponse {

@@ -1,8 +1,8 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
-import { omitUndefined } from '../../base/collections';
-import { quorumField } from '../../lab/settings/quorum-queries';
-import type { Operation } from '../../trace/events/event';
+import { omitUndefined } from '#base/collections.ts';
+import { quorumField } from '#simulator/lab/settings/quorum-queries.ts';
+import type { Operation } from '#simulator/trace/events/event.ts';
 import {
   type ClientForm,
   DEFAULT_FORM,

@@ -1,9 +1,9 @@
 // Tracks completed lessons and exercises. Progress stays in this browser unless the user exports it to a file.
 
 import { z } from 'zod';
-import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
-import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
+import { exactObject } from '#base/text/exact-object.ts';
+import { parseFile } from '#base/text/parse-file.ts';
+import { currentLessonName, currentQuestionId } from '#course/content/lessons/former-names.ts';
 import { type Enrolment, latestEnrolment, readEnrolments, useOwner } from './enrolments';
 import { requestPersistence } from './persistent-storage';
 import { assignmentRoute } from './routes';

@@ -1,6 +1,6 @@
 // Passes a comparison, or a run with traffic, to the assignment builder as the start of a design task.
 import { create } from 'zustand';
-import type { Comparison } from '../../analysis/comparison/comparison';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
 import { navigate } from '../browser/address';
 import { BUILDER_ROUTE } from './routes';
 

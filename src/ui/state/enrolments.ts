@@ -5,8 +5,8 @@
 
 import { z } from 'zod';
 import { create } from 'zustand';
-import { isSameId, normalizeStudentId } from '../../course/assignments/student-id';
-import { currentLessonName } from '../../course/content/lessons/former-names';
+import { isSameId, normalizeStudentId } from '#course/assignments/student-id.ts';
+import { currentLessonName } from '#course/content/lessons/former-names.ts';
 import { isEqual, WorkDocument } from './work-document';
 
 /** A student whose enrolment is dropped at this limit gets their work back by enrolling again. */

@@ -1,13 +1,13 @@
 // Tracks whether the store's guarantees hold at the displayed time. A worker runs the checks. Events go to it in small
 // batches to avoid dropped frames, and a cooldown after each check limits it to a tenth of a CPU core.
-import { isLargeCluster } from '../../base/cluster-size';
-import { countUpTo } from '../../base/collections';
-import { thrownMessage } from '../../base/lab-error';
-import type { GuaranteeState } from '../../checks/guarantee-status';
-import { affectsGuarantees } from '../../checks/relevant-events';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { type GuaranteeChecker, openGuaranteeChecker } from '../../lab/guarantees/guarantee-checker';
-import type { LabEvent } from '../../trace/events/event';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { countUpTo } from '#base/collections.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { GuaranteeState } from '#simulator/checks/guarantee-status.ts';
+import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { type GuaranteeChecker, openGuaranteeChecker } from '#simulator/lab/guarantees/guarantee-checker.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { replayProgressOf } from './runs';
 import { useUiStore } from './ui-store';
 import { traceIndexOf } from './view-at';

@@ -1,5 +1,5 @@
 // Notes in a history entry who worked there, so that the next student at the computer does not continue that visit.
-import { studentText } from '../../course/assignments/student-id';
+import { studentText } from '#course/assignments/student-id.ts';
 import { entryState, writeEntry } from '../browser/address';
 import { toast } from '../browser/toast';
 import { type Enrolment, isSignedIn, latestEnrolment, loadStudents } from './enrolments';

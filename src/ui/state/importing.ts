@@ -1,7 +1,7 @@
 // Whether the import dialog is writing its keys. The views and the captions behind it wait until it has finished,
 // because redrawing them for thousands of puts would take as long as the puts.
 import { create } from 'zustand';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 
 export const useIsImporting = create<boolean>()(() => false);
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type LabTime, labTime } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import type { Query } from '../../lab/inspection/queries';
-import type { LabEvent } from '../../trace/events/event';
+import { type LabTime, labTime } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { Query } from '#simulator/lab/inspection/queries.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { type InspectedPosition, InspectionSource } from './inspection-source';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));

@@ -1,12 +1,12 @@
 // Keeps the result of a query about the nodes' stored data in sync with the playhead. Live data comes from the nodes,
 // and past data from a replay. The query runs at most once a second during playback, and again when playback stops.
-import type { LabTime } from '../../base/ids';
-import { thrownMessage } from '../../base/lab-error';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { PastInspector } from '../../lab/inspection/past-inspector';
-import type { Query, ResultOf } from '../../lab/inspection/queries';
-import type { LabEvent } from '../../trace/events/event';
-import { classOf } from '../../trace/events/event-class';
+import type { LabTime } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
+import type { Query, ResultOf } from '#simulator/lab/inspection/queries.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { classOf } from '#simulator/trace/events/event-class.ts';
 
 const PLAYING_INTERVAL_MS = 1000;
 /** With more events than this between two positions, querying again is cheaper than scanning them for changes. */

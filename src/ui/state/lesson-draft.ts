@@ -1,7 +1,7 @@
 // The stored draft lesson. The code that validates it is loaded only if there is one, so a student's page never needs it.
 import { z } from 'zod';
 import { create } from 'zustand';
-import { textDigest } from '../../base/sha256';
+import { textDigest } from '#base/sha256.ts';
 import { isEqual, WorkDocument } from './work-document';
 
 const draftSchema = z.looseObject({ origin: z.string().optional(), isEdited: z.boolean() });
@@ -12,7 +12,7 @@ export const storedLessonDraft = new WorkDocument<z.output<typeof draftSchema>>(
   empty: { isEdited: false },
   isOwnWork: ({ isEdited }) => isEdited,
   async loadReader() {
-    const editing = await import('../../course/lessons/editing/draft');
+    const editing = await import('#course/lessons/editing/draft.ts');
     return (draft) => (draft.lesson === undefined || editing.draftSchema.safeParse(draft).success ? draft : undefined);
   },
   merge: (stored, changed, base) => (!stored.isEdited || isEqual(stored.lesson, base.lesson) ? changed : undefined),

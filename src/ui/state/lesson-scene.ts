@@ -1,12 +1,12 @@
 // What a lesson step shows. It depends only on the step, not on how the student reached it.
 
-import type { LabTime, RequestId } from '../../base/ids';
-import { type Mechanism, parseStage, STAGE_NAMES } from '../../base/view-names';
-import type { LessonPanel, LessonStage } from '../../course/lessons/lesson-schema';
-import type { NarratedShow } from '../../course/lessons/narrate-lesson';
-import type { PreparedLesson } from '../../course/lessons/narration-client';
-import { DIAGRAM_PARTS, type DiagramPart } from '../../course/parts';
-import type { Run } from '../../lab/runs/run-file';
+import type { LabTime, RequestId } from '#base/ids.ts';
+import { type Mechanism, parseStage, STAGE_NAMES } from '#base/view-names.ts';
+import type { LessonPanel, LessonStage } from '#course/lessons/lesson-schema.ts';
+import type { NarratedShow } from '#course/lessons/narrate-lesson.ts';
+import type { PreparedLesson } from '#course/lessons/narration-client.ts';
+import { DIAGRAM_PARTS, type DiagramPart } from '#course/parts.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { withKey, withoutResponses, withValue } from './client-form';
 import { changeForm } from './clients';
 import { useUiStore } from './ui-store';

@@ -1,6 +1,6 @@
 // Opens the user's main lab before the UI loads. The lab opens only once, even if React mounts the app again.
-import { onLabReplaced, openPageLab, type PageLab } from '../../lab/browser-session/page-lab';
-import { onHistoryFailure } from '../../lab/browser-session/restore-history';
+import { onLabReplaced, openPageLab, type PageLab } from '#simulator/lab/browser-session/page-lab.ts';
+import { onHistoryFailure } from '#simulator/lab/browser-session/restore-history.ts';
 import { toast } from '../browser/toast';
 import { readMainPlayback } from './workspace-record';
 

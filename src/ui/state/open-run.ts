@@ -1,12 +1,12 @@
 // Opens runs: replays them with progress and cancellation, and closes old ones to make room.
 
-import type { LabTime } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import type { WorkControl } from '../../course/lessons/narration-client';
-import type { ExecutorName } from '../../lab/api/lab-api';
-import type { PageRun, PageRunOptions } from '../../lab/browser-session/page-run';
-import type { Run } from '../../lab/runs/run-file';
-import type { AutosaveRecord } from '../../lab/runs/saved-runs';
+import type { LabTime } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { WorkControl } from '#course/lessons/narration-client.ts';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
+import type { PageRun, PageRunOptions } from '#simulator/lab/browser-session/page-run.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import type { AutosaveRecord } from '#simulator/lab/runs/saved-runs.ts';
 import { currentHash, onEntryChange } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
@@ -219,7 +219,7 @@ function beginOpeningRun(name: string, options: OpeningOptions) {
 }
 
 const importReplayCode = () =>
-  Promise.all([import('../../lab/browser-session/page-run'), import('../../lab/runs/branch')]);
+  Promise.all([import('#simulator/lab/browser-session/page-run.ts'), import('#simulator/lab/runs/branch.ts')]);
 
 /** Replays a run without displaying it. The caller must close it, or pass it on as `takePreloaded`. */
 export async function preloadRun(run: Run): Promise<PageRun> {

@@ -1,11 +1,11 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { onPageHidden } from '../../lab/browser-session/page-hidden';
+import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
 import { persistForms } from './persist-forms';
 import { setRequestLevel } from './request-quorum';
 import { useUiStore } from './ui-store';
 import { useWorkload } from './workload';
 
-vi.mock('../../lab/browser-session/page-hidden');
+vi.mock('#simulator/lab/browser-session/page-hidden.ts');
 afterEach(() => vi.unstubAllGlobals());
 
 it.each([true, false])(

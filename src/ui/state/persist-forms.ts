@@ -1,11 +1,11 @@
 // Persists the main cluster's client forms and workload across reloads.
 
 import { z } from 'zod';
-import { omitUndefined } from '../../base/collections';
-import { nodeId } from '../../base/ids';
-import { loadPlanSchema } from '../../lab/api/load-options';
-import { loadQuorumFields } from '../../lab/api/quorum-schema';
-import { onPageHidden } from '../../lab/browser-session/page-hidden';
+import { omitUndefined } from '#base/collections.ts';
+import { nodeId } from '#base/ids.ts';
+import { loadPlanSchema } from '#simulator/lab/api/load-options.ts';
+import { loadQuorumFields } from '#simulator/lab/api/quorum-schema.ts';
+import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, DEFAULT_FORM } from './client-form';
 import { MAIN_RUN, mainRunForms, rootRunId, useRuns } from './runs';

@@ -1,7 +1,7 @@
 // Asks the browser not to evict this site's storage, when the page first stores the user's own work. Firefox passes the
 // question on to the user, so it is never asked at start-up or in an embed. The browser may refuse.
-import { isLoadRequest } from '../../base/load-request-ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 
 const INPUT_EVENTS = ['click', 'keydown', 'input', 'drop'];
 

@@ -1,6 +1,6 @@
 // Through which nodes the form's clients send their requests.
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { create } from '../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { avoidedNode, plugClient, routeOf, viaRegion } from './plugs';
 import { useUiStore } from './ui-store';
 

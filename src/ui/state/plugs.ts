@@ -1,11 +1,11 @@
 // Says where each of the form's clients is plugged in, and through which node its next request enters.
-import { type NodeId, nodeId } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { nodesOfDatacenter } from '../../trace/facts/datacenters';
-import { isDown, isGone, isResponsive } from '../../trace/facts/faults';
-import { sidesOf } from '../../trace/facts/partition';
-import type { ClusterView } from '../../trace/views/views';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
+import { isDown, isGone, isResponsive } from '#simulator/trace/facts/faults.ts';
+import { sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { changeForm, formOf } from './clients';
 import { MAIN_RUN, rootRunId, useRuns } from './runs';
 import { type UiState, useUiStore } from './ui-store';

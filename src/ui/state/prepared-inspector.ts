@@ -1,7 +1,7 @@
 // Replays a shared run ahead of its playhead, so that the next recorded view can inspect the nodes at once.
-import type { LabTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { PastInspector } from '../../lab/inspection/past-inspector';
+import type { LabTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
 
 interface Prepared {
   readonly at: LabTime;

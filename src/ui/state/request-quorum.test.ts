@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../base/ids';
-import { create } from '../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { changeForm, formOf } from './clients';
 import { prepareClientsFor } from './request-quorum';
 import { useUiStore } from './ui-store';

@@ -1,8 +1,8 @@
 // The R and W of the next requests from the client forms. The cluster's settings stay fixed.
 import { useMemo } from 'react';
-import { errorMessageOf } from '../../base/lab-error';
-import { checkQuorum, quorumField } from '../../lab/settings/quorum-queries';
-import type { QuorumLevel, QuorumOptions, Settings } from '../../trace/events/event';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { checkQuorum, quorumField } from '#simulator/lab/settings/quorum-queries.ts';
+import type { QuorumLevel, QuorumOptions, Settings } from '#simulator/trace/events/event.ts';
 import { changeForm } from './clients';
 import { MAIN_RUN, useRuns } from './runs';
 import { useUiStore } from './ui-store';

@@ -1,9 +1,9 @@
 // Whether the displayed lab still lacks its history, or will give way to the branch that was shown before a reload.
 import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { ReplayProgress } from '../../lab/browser-session/replay-progress';
-import { historyProgress } from '../../lab/browser-session/restore-history';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { ReplayProgress } from '#simulator/lab/browser-session/replay-progress.ts';
+import { historyProgress } from '#simulator/lab/browser-session/restore-history.ts';
 import { replayProgressOf, useRuns } from './runs';
 import { readMainPlayback } from './workspace-record';
 

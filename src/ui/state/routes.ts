@@ -2,9 +2,9 @@
 // here and a case in src/ui/app/app.tsx. Links that encode a run, a task or an assignment are parsed by their own layer.
 
 import { useSyncExternalStore } from 'react';
-import { parseStage, type Stage } from '../../base/view-names';
-import { CHAPTER_NAMES } from '../../course/content/lessons/chapter-names';
-import { currentLessonName } from '../../course/content/lessons/former-names';
+import { parseStage, type Stage } from '#base/view-names.ts';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { currentLessonName } from '#course/content/lessons/former-names.ts';
 import { currentHash, onHashChange } from '../browser/address';
 import type { Dialog } from './ui-store';
 

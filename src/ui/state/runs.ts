@@ -2,13 +2,13 @@
 // between them and closes them, and open-run.ts adds to them.
 
 import { create } from 'zustand';
-import { type LabTime, labTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
-import type { PageRun } from '../../lab/browser-session/page-run';
-import { commandText } from '../../lab/runs/command-text';
-import type { Run } from '../../lab/runs/run-file';
-import type { AutosaveRecord } from '../../lab/runs/saved-runs';
+import { type LabTime, labTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { exposeDisplayedRun } from '#simulator/lab/browser-session/page-lab.ts';
+import type { PageRun } from '#simulator/lab/browser-session/page-run.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import type { AutosaveRecord } from '#simulator/lab/runs/saved-runs.ts';
 import { currentHash } from '../browser/address';
 import { clearLastResponses } from './clients';
 import { type UiState, useUiStore, type ViewPosition } from './ui-store';
@@ -225,7 +225,9 @@ export async function checkRecords(): Promise<void> {
   const ids = useRuns.getState().runs.flatMap(({ record }) => record?.id ?? []);
   if (ids.length === 0) return;
 
-  const stored = await import('../../lab/runs/saved-runs').then(({ listSavedRuns }) => listSavedRuns()).catch(() => []);
+  const stored = await import('#simulator/lab/runs/saved-runs.ts')
+    .then(({ listSavedRuns }) => listSavedRuns())
+    .catch(() => []);
   useRuns.setState({ missingRecords: ids.filter((id) => !stored.some((saved) => saved.id === id)) });
 }
 

@@ -1,7 +1,7 @@
 // Step modes: the playback controls step by one event, or to the next event of a chosen category.
-import type { LabEvent } from '../../trace/events/event';
-import { classOf, severityOf } from '../../trace/events/event-class';
-import type { TraceLog } from '../../trace/log/trace-log';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { classOf, severityOf } from '#simulator/trace/events/event-class.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 
 export type StepMode = 'event' | 'key' | 'message' | 'fault' | 'decision';
 

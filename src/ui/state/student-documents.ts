@@ -1,6 +1,6 @@
 // All of a student's work follows one rule: it is a WorkDocument whose name includes its owner.
 import { create } from 'zustand';
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert } from '#base/collections.ts';
 import { isHeir, loadStudents, NO_STUDENT, useOwner } from './enrolments';
 import { type DocumentKind, isEqual, WorkDocument } from './work-document';
 

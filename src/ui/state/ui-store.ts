@@ -3,14 +3,14 @@
 
 import { z } from 'zod';
 import { create } from 'zustand';
-import { omitUndefined } from '../../base/collections';
-import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
-import { type Mechanism, parseStage, type Stage } from '../../base/view-names';
-import type { Tempo } from '../../lab/playback/lesson-tempo';
-import type { RunSelection } from '../../lab/runs/run-file';
-import { EVENT_CLASS_NAMES } from '../../trace/events/event-class';
-import type { Beat } from '../../trace/story/beat';
-import type { TrafficMark } from '../../trace/views/views';
+import { omitUndefined } from '#base/collections.ts';
+import type { LabTime, MessageId, NodeId, RequestId } from '#base/ids.ts';
+import { type Mechanism, parseStage, type Stage } from '#base/view-names.ts';
+import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
+import type { RunSelection } from '#simulator/lab/runs/run-file.ts';
+import { EVENT_CLASS_NAMES } from '#simulator/trace/events/event-class.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form';
 import type { ViewChoices } from './view-choices';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
-import { create } from '../../lab/node-lab';
+import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import {
   type ClientForm,
   DEFAULT_FORM,

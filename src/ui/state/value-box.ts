@@ -1,9 +1,9 @@
 // Decides what a client's value box offers for the key in its form.
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { findWholeValue } from '../../lab/inspection/whole-values';
-import { returnedValues } from '../../trace/events/response-values';
-import { lastResponseOf } from '../../trace/projections/client-contexts';
-import type { ClusterView } from '../../trace/views/views';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
+import { returnedValues } from '#simulator/trace/events/response-values.ts';
+import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { parseValueInput } from '../format/values';
 import { type ClientForm, DEFAULT_FORM, inputOf, type ValueInput } from './client-form';
 

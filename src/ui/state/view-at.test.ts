@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { create } from '../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf, viewAt } from './view-at';
 
 describe('stepping backwards and forwards through the trace', () => {

@@ -1,11 +1,11 @@
 // Converts between playhead positions, trace indexes and views. The view at index i reflects the first i events.
 
-import type { LabTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { LabEvent } from '../../trace/events/event';
-import { severityOf } from '../../trace/events/event-class';
-import type { TraceLog } from '../../trace/log/trace-log';
-import type { ClusterView } from '../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { severityOf } from '#simulator/trace/events/event-class.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { ViewPosition } from './ui-store';
 
 /** Moves a position that predates the retained trace to the start of that trace. */

@@ -1,5 +1,5 @@
 // What the user has chosen inside the Gossip and Merkle views. Like the selection, it decides what the story narrates.
-import type { NodeId } from '../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 
 /** Omitted fields are chosen automatically. */
 export interface MerkleChoice {

@@ -2,8 +2,8 @@
 // one. For the main cluster, the address also names the view (`#stage=…`) or the dialog (`#placement`).
 
 import { z } from 'zod';
-import { parseStage } from '../../base/view-names';
-import { setBounded } from '../../trace/views/bounded';
+import { parseStage } from '#base/view-names.ts';
+import { setBounded } from '#simulator/trace/views/bounded.ts';
 import { currentHash, entryState, onEntryChange, traverse, writeEntry } from '../browser/address';
 import { CLUSTER_ROUTE, dialogRoute, parseDialogRoute, parseStageRoute, stageRoute } from './routes';
 import { MAIN_RUN, rootRunId, shownRun, useRuns } from './runs';

@@ -3,9 +3,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import { z } from 'zod';
-import { textDigest } from '../../base/sha256';
-import { type DesignItem, emptyAssignment } from '../../course/assignments/assignment';
-import { readyTasks } from '../../course/design/task-scenarios';
+import { textDigest } from '#base/sha256.ts';
+import { type DesignItem, emptyAssignment } from '#course/assignments/assignment.ts';
+import { readyTasks } from '#course/design/task-scenarios.ts';
 import { lazyDatabase } from '../browser/lazy-database';
 import { AssignmentPage } from '../features/teaching/assignments/assignment-page';
 import { DRAFT_KIND } from '../features/teaching/assignments/draft';

@@ -2,10 +2,10 @@
 
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { tryIgnoringLabError } from '../../base/lab-error';
-import { textDigest } from '../../base/sha256';
-import { tryParseJson } from '../../base/text/json-text';
-import { isSameId } from '../../course/assignments/student-id';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import { textDigest } from '#base/sha256.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { isSameId } from '#course/assignments/student-id.ts';
 import { attemptSchema, legacyAttempts, legacySolutions, readLegacyCode, solutionSchema } from './legacy-work';
 import { inheritedDocument, ownedDocument } from './student-documents';
 import { type DocumentKind, isEqual, type WorkDocument } from './work-document';
@@ -43,7 +43,7 @@ const exerciseKind = (link: string): DocumentKind<ExerciseWork> => ({
   schema: exerciseSchema,
   empty: {},
   async loadReader() {
-    const { parseResultFile } = await import('../../course/grading/result-file');
+    const { parseResultFile } = await import('#course/grading/result-file.ts');
     const opens = (text = '') => tryIgnoringLabError(() => parseResultFile(text)) !== undefined;
     return ({ attempt, solution }) => ({
       attempt: opens(attempt?.exercise) ? attempt : undefined,

@@ -1,9 +1,9 @@
 // The workload that Start traffic sends, as the user has chosen it.
 import { create } from 'zustand';
-import { LOAD_LIMITS, type LoadOptions } from '../../lab/api/load-options';
-import type { LoadPlan, Settings } from '../../trace/events/event';
-import { isLoadRunning } from '../../trace/views/load-views';
-import type { LoadsView } from '../../trace/views/views';
+import { LOAD_LIMITS, type LoadOptions } from '#simulator/lab/api/load-options.ts';
+import type { LoadPlan, Settings } from '#simulator/trace/events/event.ts';
+import { isLoadRunning } from '#simulator/trace/views/load-views.ts';
+import type { LoadsView } from '#simulator/trace/views/views.ts';
 
 export type Workload = Pick<
   LoadPlan,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { page } from 'vitest/browser';
-import { labTime } from '../../base/ids';
+import { labTime } from '#base/ids.ts';
 import { useScreen } from '../session/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { StageView } from '../views/stage-view';

@@ -1,7 +1,7 @@
 // What a screen reader gets in place of lines, arrows and positions.
 import { expect, it } from 'vitest';
-import { boxText } from '../../course/problems/figure-text';
-import { create } from '../../lab/node-lab';
+import { boxText } from '#course/problems/figure-text.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { ringSummary } from './network/scene/node-status';
 import { partitionSides } from './network/scene/partition-sides';
 import { describeClock, describeVersion } from './versions/version-text';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
 import { useUiStore } from '../state/ui-store';
 import { createLab, narration, playUntil, screenshot, textProblems } from '../testing/mount';

@@ -1,6 +1,6 @@
 // The Overview: the network, and beside or below it the mechanisms. Lessons, embeds and slides have one figure at most.
 import { useContext } from 'react';
-import type { Mechanism } from '../../base/view-names';
+import type { Mechanism } from '#base/view-names.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';

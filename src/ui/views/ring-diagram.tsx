@@ -1,7 +1,7 @@
 // The main picture: the network, in which each node is a card with its data, beside its clients.
 
 import { useEffect } from 'react';
-import { isLargeCluster } from '../../base/cluster-size';
+import { isLargeCluster } from '#base/cluster-size.ts';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
 import { ErrorBoundary } from '../components/error-boundary';

@@ -1,6 +1,6 @@
 // Draws the selected main view. Each fills a flex column.
 import type { ComponentType } from 'react';
-import { STAGE_NAMES, type Stage } from '../../base/view-names';
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { ErrorBoundary } from '../components/error-boundary';
 import { prefetchedPicture } from './common/prefetched-picture';
 import { Overview } from './overview';

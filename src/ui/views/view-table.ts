@@ -1,11 +1,11 @@
 // For each view: the captions that it can draw, and how it follows them.
 // This loads with the views, so the start-up scripts must not import it.
-import { parseStage, type Stage } from '../../base/view-names';
-import type { ViewChange } from '../../lab/runs/run-file';
-import { type Beat, type BeatTopic, keyNamedBy } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../../trace/story/captioned-beat';
-import type { SelectedReplicas } from '../../trace/story/merkle-beats';
-import { isAboutConcurrentWrites, isLoss, isOneOf, isSetback, type Kinds } from '../../trace/story/step-kinds';
+import { parseStage, type Stage } from '#base/view-names.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { type Beat, type BeatTopic, keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import type { SelectedReplicas } from '#simulator/trace/story/merkle-beats.ts';
+import { isAboutConcurrentWrites, isLoss, isOneOf, isSetback, type Kinds } from '#simulator/trace/story/step-kinds.ts';
 import type { Subject } from '../playback/playback';
 import { type Selected, storageNode } from '../selectors/subject';
 import { NOW, type ViewChoices } from '../state/view-choices';

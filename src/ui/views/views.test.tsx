@@ -4,9 +4,9 @@
 import axe from 'axe-core';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { nodeId } from '../../base/ids';
-import type { DiagramPart } from '../../course/parts';
-import type { ObservableLab } from '../../lab/api/lab-api';
+import { nodeId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { writeUntil } from '../actions/sample-data';
 import type { ConfigInput } from '../context/page-context';
 import { Narrator } from '../features/laboratory/story/narrator';

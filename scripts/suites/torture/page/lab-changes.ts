@@ -1,5 +1,5 @@
 // The cluster changes made before the browser is killed, and the state expected after a restart.
-import type { Lab, RingsideGlobal } from '../../../../src/lab/api/lab-api';
+import type { Lab, RingsideGlobal } from '#simulator/lab/api/lab-api.ts';
 
 /** The user-visible state of a cluster. */
 export interface ClusterSnapshot {

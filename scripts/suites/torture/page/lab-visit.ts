@@ -1,6 +1,6 @@
 // Drives the built page through an iframe, for browsers without an automation driver. The first visit writes data; the
 // second verifies it after a browser kill.
-import type { Lab } from '../../../../src/lab/api/lab-api';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
 const TIMEOUT_MS = 60_000;
 const NODES = 5;

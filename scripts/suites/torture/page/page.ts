@@ -1,9 +1,9 @@
 // Runs the task encoded in the URL and streams progress to the harness, so that it knows which writes were acknowledged
 // before a kill.
 
-import type { RingsideGlobal } from '../../../../src/lab/api/lab-api';
-import type { WriterMessage, WriterSpec } from '../../../../src/storage/indexeddb/testing/kill-writer';
-import { terminateRounds } from '../../../../src/storage/indexeddb/testing/terminate-rounds';
+import type { RingsideGlobal } from '#simulator/lab/api/lab-api.ts';
+import type { WriterMessage, WriterSpec } from '#store/storage/indexeddb/testing/kill-writer.ts';
+import { terminateRounds } from '#store/storage/indexeddb/testing/terminate-rounds.ts';
 import { CHANGES, type ChangeName, type ClusterSnapshot, overwriteAllKeys, takeSnapshot } from './lab-changes';
 import { visitLab } from './lab-visit';
 import { RemoteEngine } from './remote-engine';
@@ -48,10 +48,13 @@ async function reportToHarness(message: PageMessage): Promise<void> {
 }
 
 function startWriter(spec: WriterSpec): void {
-  const worker = new Worker(new URL('../../../../src/storage/indexeddb/testing/kill-writer.ts', import.meta.url), {
-    type: 'module',
-    name: JSON.stringify(spec),
-  });
+  const worker = new Worker(
+    new URL('../../../../src/store/storage/indexeddb/testing/kill-writer.ts', import.meta.url),
+    {
+      type: 'module',
+      name: JSON.stringify(spec),
+    },
+  );
   worker.onerror = ({ message }) => void reportToHarness({ kind: 'Wrong', message: `The worker failed: ${message}` });
   worker.onmessage = async ({ data }: MessageEvent<WriterMessage>) => {
     await reportToHarness(data);

@@ -1,9 +1,9 @@
 // A storage engine on IndexedDB that a test drives remotely, to fill the disk and check what survives.
-import { textOf, utf8 } from '../../../../src/base/bytes';
-import { type Engine, openEngine } from '../../../../src/storage/engine/engine';
-import { indexedDbDisk } from '../../../../src/storage/indexeddb/indexeddb-disk';
-import { startTimer } from '../../../../src/storage/indexeddb/testing/timers';
-import type { StorageEvent } from '../../../../src/storage/storage-event';
+import { textOf, utf8 } from '#base/bytes.ts';
+import { type Engine, openEngine } from '#store/storage/engine/engine.ts';
+import { indexedDbDisk } from '#store/storage/indexeddb/indexeddb-disk.ts';
+import { startTimer } from '#store/storage/indexeddb/testing/timers.ts';
+import type { StorageEvent } from '#store/storage/storage-event.ts';
 
 export interface FillResult {
   readonly ended: 'done' | { readonly code: string };

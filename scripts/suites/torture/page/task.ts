@@ -1,6 +1,6 @@
 // The torture test protocol: tasks passed in the page URL, and messages sent back over loopback HTTP.
-import type { WriterMessage, WriterSpec } from '../../../../src/storage/indexeddb/testing/kill-writer';
-import type { TerminateResult, TerminateSpec } from '../../../../src/storage/indexeddb/testing/terminate-rounds';
+import type { WriterMessage, WriterSpec } from '#store/storage/indexeddb/testing/kill-writer.ts';
+import type { TerminateResult, TerminateSpec } from '#store/storage/indexeddb/testing/terminate-rounds.ts';
 import type { ChangeName, ClusterSnapshot } from './lab-changes';
 
 export type Task =

@@ -1,7 +1,7 @@
 // Assignments and submissions for tests and the grading benchmark.
 
-import { addTime } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
+import { addTime } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
 import { findCodingExercise } from '../../content/coding/index';
 import type { StudentWork } from '../../grading/attempt';
 import { resultFileText } from '../../grading/result-file';

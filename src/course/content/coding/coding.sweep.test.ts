@@ -1,9 +1,9 @@
 // Every coding exercise accepts correct solutions and rejects typical mistakes with a run that shows them.
 import { describe, expect, test } from 'vitest';
-import { assert } from '../../../base/assert';
-import { sweep, sweepSize } from '../../../base/testing/sweep';
-import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
-import { parseRun, serialiseRun } from '../../../lab/runs/run-file';
+import { assert } from '#base/assert.ts';
+import { sweep, sweepSize } from '#base/testing/sweep.ts';
+import { prepareReplay, replaySync } from '#simulator/lab/runs/replay-sync.ts';
+import { parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import { checkCode, gradeCode } from '../../coding/check';
 import { buildCodingRun, type FaultRun, SEEDS } from '../../coding/fault-runs';
 import { CODING_EXERCISES } from './index';

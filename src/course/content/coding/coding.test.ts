@@ -1,6 +1,6 @@
 // The examples of the coding exercises, and the feedback on broken code.
 import { expect, test } from 'vitest';
-import { settingsFrom } from '../../../protocol/settings';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { checkCode, gradeCode } from '../../coding/check';
 import { starterCode } from '../../coding/coding-exercise';
 import { prepareTrial } from '../../coding/trial';

@@ -1,7 +1,7 @@
 // Random workloads and faults for the coding exercises.
-import { pick, type RandomStream } from '../../../base/random';
-import { createRing } from '../../../protocol/ring/ring';
-import type { Settings } from '../../../protocol/settings';
+import { pick, type RandomStream } from '#base/random.ts';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 import type { Scenario } from '../../coding/coding-exercise';
 import { cut, get, heal, kill, put, remove, type Step, start } from '../../exercises/commands';
 

@@ -1,8 +1,8 @@
 // An exercise: find the two nodes whose clocks were skewed during a recorded run. Each attempt skews different nodes.
-import type { NodeId } from '../../../base/ids';
-import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import type { Settings } from '../../../protocol/settings';
+import type { NodeId } from '#base/ids.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#store/protocol/settings.ts';
 import { kill, put, type Step, scheduleSteps, setClock, start } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import { areSkewedNodesKilled } from '../../exercises/goals/clocks';

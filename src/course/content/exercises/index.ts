@@ -1,6 +1,6 @@
 // All exercises, in course order. To add one, define it in this folder and list it here.
-import { LabError } from '../../../base/lab-error';
-import { didYouMean } from '../../../base/text/did-you-mean';
+import { LabError } from '#base/lab-error.ts';
+import { didYouMean } from '#base/text/did-you-mean.ts';
 import type { Exercise } from '../../exercises/exercise';
 import { FIND_THE_LIAR } from './clock-skew';
 import { EXPLOSION, FALSE_ALARM, LOST_BY_THE_CLOCK } from './clocks';

@@ -1,6 +1,6 @@
 // Exercises about stale reads, quorum rejections, per-request quorums and datacenters.
 
-import { TWO_REGIONS } from '../../../lab/settings/region-presets';
+import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
 import { put, scheduleSteps, setLatency } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import {

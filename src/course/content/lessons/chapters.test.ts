@@ -1,9 +1,9 @@
 // Plays each chapter's checked task as a learner would: idly, with mistakes, and with the solution.
 
 import { describe, expect, it } from 'vitest';
-import { utf8 } from '../../../base/bytes';
-import { dataKey } from '../../../protocol/records';
-import { bloomHash, buildBloomFilter } from '../../../storage/sstable/bloom-filter';
+import { utf8 } from '#base/bytes.ts';
+import { dataKey } from '#store/protocol/records.ts';
+import { bloomHash, buildBloomFilter } from '#store/storage/sstable/bloom-filter.ts';
 import { validateLesson } from '../../lessons/lesson';
 import { lessonProblem } from '../../lessons/lesson-problem';
 import { narrateAttempt } from '../../lessons/narrate-lesson';

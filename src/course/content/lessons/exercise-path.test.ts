@@ -1,8 +1,8 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
-import { EXPERIMENTS } from '../../../analysis/comparison/experiments';
-import { create } from '../../../lab/node-lab';
-import { beatsOf } from '../../../trace/story/story';
+import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { referenceAttempt } from '../../grading/solvability';
 import { requireTask } from '../../grading/task';
 import type { ExercisePart } from '../../parts';

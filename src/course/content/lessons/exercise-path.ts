@@ -1,5 +1,5 @@
 // An exercise's place in the course: its chapter, its turn there, and which terms are still to come.
-import type { ClusterView } from '../../../trace/views/views';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { CHAPTERS, type Chapter } from './chapters';
 import { offeredExerciseName } from './former-names';
 

@@ -1,12 +1,12 @@
 // Goals about clocks: skewed wall clocks, and plain or truncated vector clocks.
 
-import { joinWithAnd } from '../../../base/text/format-list';
-import { covers, versionId } from '../../../trace/events/causality';
-import type { LabEvent } from '../../../trace/events/event';
-import { siblingValues } from '../../../trace/events/response-values';
-import { valueText } from '../../../trace/text/shared-text';
-import { momentText } from '../../../trace/text/units';
-import type { KeyView, RequestView } from '../../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { siblingValues } from '#simulator/trace/events/response-values.ts';
+import { valueText } from '#simulator/trace/text/shared-text.ts';
+import { momentText } from '#simulator/trace/text/units.ts';
+import type { KeyView, RequestView } from '#simulator/trace/views/views.ts';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,

@@ -1,12 +1,12 @@
 // Goals about failures and recovery: deleted keys that reappear, failure detection, hints, anti-entropy and restarts.
 
-import type { NodeId } from '../../../base/ids';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { siblingValues } from '../../../trace/events/response-values';
-import { unreachedBy } from '../../../trace/headlines/gossip-focus';
-import { valueText } from '../../../trace/text/shared-text';
-import { momentText } from '../../../trace/text/units';
-import type { ClusterView, MemberStatusView, StorageView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { siblingValues } from '#simulator/trace/events/response-values.ts';
+import { unreachedBy } from '#simulator/trace/headlines/gossip-focus.ts';
+import { valueText } from '#simulator/trace/text/shared-text.ts';
+import { momentText } from '#simulator/trace/text/units.ts';
+import type { ClusterView, MemberStatusView, StorageView } from '#simulator/trace/views/views.ts';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import { clientLabel, goalMissed, goalReached, responsePosition, studentRequests, successfulRequests } from './helpers';
 

@@ -1,6 +1,6 @@
 // Trace queries and feedback formatting shared by the goals.
-import type { LabTime } from '../../../base/ids';
-import type { RequestView } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Attempt, GoalResult } from '../exercise';
 
 export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => client ?? 'an unnamed client';

@@ -1,10 +1,10 @@
 // Goals about quorums: rejections by a minority and per-request quorums.
 
-import { joinWithAnd } from '../../../base/text/format-list';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { siblingValues } from '../../../trace/events/response-values';
-import { valueText } from '../../../trace/text/shared-text';
-import { momentText } from '../../../trace/text/units';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { siblingValues } from '#simulator/trace/events/response-values.ts';
+import { valueText } from '#simulator/trace/text/shared-text.ts';
+import { momentText } from '#simulator/trace/text/units.ts';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,

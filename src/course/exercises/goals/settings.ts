@@ -1,9 +1,9 @@
 // Goals that are met by choosing the right settings. The exercise's setup supplies the workload.
 
-import { joinWithAnd } from '../../../base/text/format-list';
-import { preferenceListOf, ringOf } from '../../../lab/settings/ring-queries';
-import { ownedShares } from '../../../protocol/ring/ring';
-import { countText, momentText } from '../../../trace/text/units';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { preferenceListOf, ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { countText, momentText } from '#simulator/trace/text/units.ts';
+import { ownedShares } from '#store/protocol/ring/ring.ts';
 import type { Goal } from '../exercise';
 import { clientLabel, goalMissed, goalReached } from './helpers';
 import { accountOf } from './stale-reads';

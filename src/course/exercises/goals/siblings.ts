@@ -1,12 +1,12 @@
 // Goals about creating, resolving and merging siblings.
 
-import { joinWithAnd } from '../../../base/text/format-list';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { covers, versionId } from '../../../trace/events/causality';
-import { returnedValues, siblingValues } from '../../../trace/events/response-values';
-import { valueText } from '../../../trace/text/shared-text';
-import { momentText } from '../../../trace/text/units';
-import type { KeyView, VersionNode } from '../../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import { returnedValues, siblingValues } from '#simulator/trace/events/response-values.ts';
+import { valueText } from '#simulator/trace/text/shared-text.ts';
+import { momentText } from '#simulator/trace/text/units.ts';
+import type { KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,

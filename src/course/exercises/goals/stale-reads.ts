@@ -1,16 +1,16 @@
 // The goal of a stale read. Its feedback has the cause that Why? gives for a get, and then the student's next step.
 
-import type { NodeId } from '../../../base/ids';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { versionId } from '../../../trace/events/causality';
-import { siblingValues } from '../../../trace/events/response-values';
-import { isDown, obstacleBetween } from '../../../trace/facts/faults';
-import { keyStateOf } from '../../../trace/facts/replicas';
-import { valueText } from '../../../trace/text/shared-text';
-import type { RequestView } from '../../../trace/views/views';
-import { whyRequest } from '../../../trace/why/why';
-import { answerText } from '../../../trace/why/why-text';
+import type { NodeId } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { siblingValues } from '#simulator/trace/events/response-values.ts';
+import { isDown, obstacleBetween } from '#simulator/trace/facts/faults.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { valueText } from '#simulator/trace/text/shared-text.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerText } from '#simulator/trace/why/why-text.ts';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import { goalMissed, goalReached, responsePosition, studentRequests, successfulRequests } from './helpers';
 

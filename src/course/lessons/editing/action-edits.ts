@@ -1,7 +1,7 @@
 // Reads and corrects the key, the value and the node of a recorded action.
 
-import { omitUndefined } from '../../../base/collections';
-import type { Json } from '../../../protocol/value';
+import { omitUndefined } from '#base/collections.ts';
+import type { Json } from '#store/protocol/value.ts';
 import { escapeBraces } from '../command-to-steps';
 import type { StepFile } from '../lesson-schema';
 

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { create, replay } from '../../../lab/node-lab';
-import { captureRun, type Run } from '../../../lab/runs/run-file';
-import { decodeLessonLink, encodeLessonLink } from '../../../lab/runs/run-link';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import { decodeLessonLink, encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { DEMO, LESSONS } from '../../content/lessons';
 import { parseLesson } from '../lesson';
 import type { Recording } from '../lesson-from-run';

@@ -1,11 +1,11 @@
 // A lesson that is being edited. The editor changes the file in place, so the fields that it does not know are kept.
 
 import { z } from 'zod';
-import { textDigest } from '../../../base/sha256';
-import { parseJsonFile } from '../../../base/text/json-text';
-import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
-import { commandText } from '../../../lab/runs/command-text';
-import { type Run, runToJson, withClientsOwnContext } from '../../../lab/runs/run-file';
+import { textDigest } from '#base/sha256.ts';
+import { parseJsonFile } from '#base/text/json-text.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
+import { type Run, runToJson, withClientsOwnContext } from '#simulator/lab/runs/run-file.ts';
 import { parseLesson } from '../lesson';
 import { appendCommands, emptyLesson, type Recording, TICK_US } from '../lesson-from-run';
 import { type LessonFile, lessonSchema } from '../lesson-schema';

@@ -1,8 +1,8 @@
 // Finds the mistakes in a draft that show without playing it, and the field of each.
 
 import type { z } from 'zod';
-import { LabError } from '../../../base/lab-error';
-import { pathText } from '../../../base/text/locator';
+import { LabError } from '#base/lab-error.ts';
+import { pathText } from '#base/text/locator.ts';
 import { validateLesson } from '../lesson';
 import { type LessonFile, lessonSchema, MAX_STEPS } from '../lesson-schema';
 import type { Mistake } from '../rehearsal';

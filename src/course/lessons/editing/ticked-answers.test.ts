@@ -2,7 +2,7 @@
 // Correcting a draft's actions, and the result that a ticked answer records.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../../base/testing/fixtures';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { validateLesson } from '../lesson';
 import type { LessonFile, StepFile } from '../lesson-schema';
 import { narrateLesson } from '../narrate-lesson';

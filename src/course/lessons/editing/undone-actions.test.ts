@@ -1,8 +1,8 @@
 import { assert, expect, it, onTestFinished } from 'vitest';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { stateBefore } from '../../../lab/browser-session/lab-state';
-import { create, replay } from '../../../lab/node-lab';
-import { captureRun, type Run } from '../../../lab/runs/run-file';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { stateBefore } from '#simulator/lab/browser-session/lab-state.ts';
+import { create, replay } from '#simulator/lab/node-lab.ts';
+import { captureRun, type Run } from '#simulator/lab/runs/run-file.ts';
 import type { Recording } from '../lesson-from-run';
 import type { StepFile } from '../lesson-schema';
 import { rehearse } from '../rehearsal';

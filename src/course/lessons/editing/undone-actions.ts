@@ -1,9 +1,9 @@
 // Takes the commands of an Undo out of a draft. The teacher may have moved, joined or corrected the steps since they
 // were recorded, so a command is found by what it does: the run's second get of a key is the lesson's second.
 
-import { getOrInsert } from '../../../base/collections';
-import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
-import type { Run } from '../../../lab/runs/run-file';
+import { getOrInsert } from '#base/collections.ts';
+import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { commandToSteps } from '../command-to-steps';
 import { describeGroup, TICK_US } from '../lesson-from-run';
 import type { StepFile } from '../lesson-schema';

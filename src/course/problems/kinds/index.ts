@@ -1,5 +1,5 @@
 // All kinds of problem. To add one, put its folder here and list it.
-import { didYouMean } from '../../../base/text/did-you-mean';
+import { didYouMean } from '#base/text/did-you-mean.ts';
 import { check, type ProblemKind } from '../problem';
 import { COMPARE_CLOCKS } from './compare-clocks/kind';
 import { GOSSIP_MERGE } from './gossip-merge/kind';

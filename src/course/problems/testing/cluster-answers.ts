@@ -1,10 +1,10 @@
 // Plays a problem's demonstration on a cluster, and reads the answer from the trace.
-import { nodeId } from '../../../base/ids';
-import { decodeContext } from '../../../lab/api/context-token';
-import type { OperationResult } from '../../../lab/api/lab-api';
-import { create } from '../../../lab/node-lab';
-import type { LabEvent } from '../../../trace/events/event';
-import type { ClusterView } from '../../../trace/views/views';
+import { nodeId } from '#base/ids.ts';
+import { decodeContext } from '#simulator/lab/api/context-token.ts';
+import type { OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { validateLesson } from '../../lessons/lesson';
 import { Player } from '../../lessons/play-actions';
 import { demonstrationOf } from '../../lessons/problem-demonstration';

@@ -1,7 +1,7 @@
 // Global keyboard shortcuts. Plain keys are ignored while the user types or when the focused widget handles them.
 
 import { useEffect } from 'react';
-import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';

@@ -3,7 +3,7 @@
 // controls are in a column that scrolls above Next, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
 import { useEffect, useRef } from 'react';
-import { parseStage } from '../../../base/view-names';
+import { parseStage } from '#base/view-names.ts';
 import { useSize } from '../../browser/use-size';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { SegmentedControl } from '../../components/segmented-control';

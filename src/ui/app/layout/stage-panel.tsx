@@ -1,7 +1,7 @@
 // The stage is the centre of the page. It shows the chosen view.
 
 import { Loader } from 'lucide-react';
-import { STAGE_NAMES, type Stage } from '../../../base/view-names';
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';

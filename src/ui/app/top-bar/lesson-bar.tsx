@@ -1,6 +1,6 @@
 // The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
 
-import { CHAPTERS } from '../../../course/content/lessons/chapters';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
 import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';

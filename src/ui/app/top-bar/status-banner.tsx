@@ -3,8 +3,8 @@
 
 import { Eye, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { standInReasonOf } from '../../../lab/browser-session/page-lab';
-import type { ClusterView } from '../../../trace/views/views';
+import { standInReasonOf } from '#simulator/lab/browser-session/page-lab.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { reloadPage } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';

@@ -3,7 +3,7 @@
 import { ChevronDown, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { useShallow } from 'zustand/shallow';
-import { parseStage, STAGE_NAMES, type Stage } from '../../../base/view-names';
+import { parseStage, STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';

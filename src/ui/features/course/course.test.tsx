@@ -2,11 +2,11 @@
 // The demo, single chapters and problems on the mounted page.
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { labTime } from '../../../base/ids';
-import { CHAPTER_NAMES } from '../../../course/content/lessons/chapter-names';
-import { parseAddressFields } from '../../../course/problems/kinds/parse-address';
-import { answerKey } from '../../../course/problems/marking';
-import { problemFrom } from '../../../course/problems/problem-address';
+import { labTime } from '#base/ids.ts';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { parseAddressFields } from '#course/problems/kinds/parse-address.ts';
+import { answerKey } from '#course/problems/marking.ts';
+import { problemFrom } from '#course/problems/problem-address.ts';
 import { continueLesson, replayStep, setAutoplay, shownLesson } from '../../session/commands';
 import { recordPrediction } from '../../state/course-progress';
 import { useUiStore } from '../../state/ui-store';

@@ -1,7 +1,7 @@
 // What a cell of the edit table shows of a value, a list's order or a text's changes. Every value shows its type.
-import { countOf } from '../../../base/text/count-of';
-import { isDateTime } from '../../../base/text/date-text';
-import { truncateEnd, truncateMiddle } from '../../../base/text/truncate';
+import { countOf } from '#base/text/count-of.ts';
+import { isDateTime } from '#base/text/date-text.ts';
+import { truncateEnd, truncateMiddle } from '#base/text/truncate.ts';
 import { isStamp } from '../../../conflicts/checker/own-conflict';
 import { valueText } from '../../../conflicts/model/diff';
 import { editedPlaces } from '../../../conflicts/model/edit-outcomes';

@@ -1,7 +1,7 @@
 // The conflict that the debugger took from a cluster, and the function's result on its way back to the Resolve dialog.
 import { z } from 'zod';
 import { create } from 'zustand';
-import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
+import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { readStored, writeStored } from '../../browser/local-storage';
 import { labOf, MAIN_RUN, onLabReplacement, type Runs, useRuns } from '../../state/runs';
 

@@ -2,9 +2,10 @@
 import { applyEdits, format } from 'jsonc-parser';
 import { z } from 'zod';
 import { create } from 'zustand';
-import { withoutMetadata } from '../../../base/couchdb-revision';
-import { thrownMessage, tryIgnoringLabError } from '../../../base/lab-error';
-import { tryParseJson } from '../../../base/text/json-text';
+import { withoutMetadata } from '#base/couchdb-revision.ts';
+import { thrownMessage, tryIgnoringLabError } from '#base/lab-error.ts';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { readConflictExport, withoutHttpHeaders } from '#simulator/interop/data/database-export.ts';
 import { type MergeCheck, observedSchema, parseMergeCheck } from '../../../conflicts/checker/check-input';
 import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
 import { hasMetadata, requireAllLeaves } from '../../../conflicts/model/ancestry';
@@ -15,7 +16,6 @@ import { indentedLiteral, UNDEFINED, untagUndefined } from '../../../conflicts/m
 import { hasLines } from '../../../conflicts/model/text-edits';
 import type { ProjectFolder } from '../../../conflicts/project-folder';
 import { readLiteral } from '../../../conflicts/values/read-literal';
-import { readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
 import { storedMergeFunction } from '../../state/merge-function-draft';
 import { isEqual, WorkDocument } from '../../state/work-document';
 import { type ClusterConflict, hasTexts, restoreClusterConflict, useClusterConflict } from './cluster-conflict';

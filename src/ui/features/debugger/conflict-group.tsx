@@ -1,8 +1,8 @@
 // One group of the conflict list. It shows its example, and unfolds to all of its documents.
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import type { StoredConflict } from '#simulator/interop/data/data-file.ts';
 import { type ConflictGroup, TONE_MARKS } from '../../../conflicts/checker/conflict-list';
-import type { StoredConflict } from '../../../interop/data/data-file';
 import { Button } from '../../components/button';
 import { TONE_COLOURS } from './edit-row';
 

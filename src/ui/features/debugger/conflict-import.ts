@@ -1,18 +1,18 @@
 // Fills the debugger's form from pasted or dropped text, and keeps the other conflicts of a database's export.
 import { create } from 'zustand';
-import { isRevision } from '../../../base/couchdb-revision';
-import { tryIgnoringLabError } from '../../../base/lab-error';
-import { EXAMPLES } from '../../../conflicts/examples';
-import { isObject } from '../../../conflicts/model/field';
-import { readLiteral } from '../../../conflicts/values/read-literal';
-import { COUCHDB_FORMAT } from '../../../interop/data/couchdb';
-import type { StoredConflict } from '../../../interop/data/data-file';
+import { isRevision } from '#base/couchdb-revision.ts';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import { COUCHDB_FORMAT } from '#simulator/interop/data/couchdb.ts';
+import type { StoredConflict } from '#simulator/interop/data/data-file.ts';
 import {
   type ConflictExport,
   mayHideDelete,
   readConflictExport,
   withoutHttpHeaders,
-} from '../../../interop/data/database-export';
+} from '#simulator/interop/data/database-export.ts';
+import { EXAMPLES } from '../../../conflicts/examples';
+import { isObject } from '../../../conflicts/model/field';
+import { readLiteral } from '../../../conflicts/values/read-literal';
 import {
   editForm,
   fieldText,

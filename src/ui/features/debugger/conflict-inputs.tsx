@@ -1,13 +1,13 @@
 // Fields for the base, the siblings and the expected result. A whole conflict can also be pasted or dropped.
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { LabError, thrownMessage } from '../../../base/lab-error';
-import { decodeText } from '../../../base/text/decode-text';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { decodeText } from '#base/text/decode-text.ts';
+import { MAX_DATA_MIB } from '#simulator/interop/data/data-file.ts';
+import { rejectBinaryResponse } from '#simulator/interop/data/multipart.ts';
 import type { DraftInput } from '../../../conflicts/copied-test/draft';
 import { EXAMPLES } from '../../../conflicts/examples';
 import { sideName } from '../../../conflicts/model/intended';
-import { MAX_DATA_MIB } from '../../../interop/data/data-file';
-import { rejectBinaryResponse } from '../../../interop/data/multipart';
 import { getDroppedItems } from '../../browser/dropped-items';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';

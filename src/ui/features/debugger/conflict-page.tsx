@@ -1,9 +1,9 @@
 // "Debug a conflict", at `#debug-conflict`: the user's data and merge function beside what the function does with them.
 
 import { useEffect, useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
+import { decodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import { CONFLICT_PARAMETER } from '../../../conflicts/checker/conflict-link';
-import { decodeLinkParameter } from '../../../lab/runs/run-link';
 import { currentHash, onHashChange, replaceHash } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { PageHeader } from '../../components/page-header';

@@ -1,7 +1,7 @@
 // Copies a conflict and its code as a test. Without an expected value, the user first approves a draft.
 
 import { useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import type { DraftInput } from '../../../conflicts/copied-test/draft';
 import {
   skippedImportsText,

@@ -4,8 +4,8 @@
 import { flushSync } from 'react-dom';
 import { assert, describe, expect, it } from 'vitest';
 import { commands, page, userEvent } from 'vitest/browser';
+import { readConflictExport } from '#simulator/interop/data/database-export.ts';
 import { conflictLink } from '../../../conflicts/checker/conflict-link';
-import { readConflictExport } from '../../../interop/data/database-export';
 import { currentHash, replaceHash } from '../../browser/address';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, textProblems } from '../../testing/mount';

@@ -1,5 +1,5 @@
 // Answers a question about a field by declaring its type in the data model.
-import { tryParseJson } from '../../../base/text/json-text';
+import { tryParseJson } from '#base/text/json-text.ts';
 import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import { Button } from '../../components/button';
 import { editForm, modelText, useConflictForm } from './conflict-form';

@@ -1,6 +1,6 @@
 // Offers to judge a database's document together with one of its deleted leaves.
-import { shortRevisionId } from '../../../base/couchdb-revision';
-import { deletedLeavesText, mayHideDelete } from '../../../interop/data/database-export';
+import { shortRevisionId } from '#base/couchdb-revision.ts';
+import { deletedLeavesText, mayHideDelete } from '#simulator/interop/data/database-export.ts';
 import { Button } from '../../components/button';
 import { fieldText, useConflictForm } from './conflict-form';
 import { showLeaves, useOpenExport } from './conflict-import';

@@ -1,8 +1,8 @@
 // Gives access to a folder that the user dropped or chose. Its files are read on demand, and never leave the browser.
 
-import { LabError } from '../../../base/lab-error';
-import { countOf } from '../../../base/text/count-of';
-import { decodeText } from '../../../base/text/decode-text';
+import { LabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { decodeText } from '#base/text/decode-text.ts';
 import { isOwnFile } from '../../../conflicts/ignored-import';
 import type { ProjectFolder, ProjectImports } from '../../../conflicts/project-folder';
 import { withChunkRetry } from '../../browser/chunk-retry';

@@ -1,6 +1,6 @@
 // One row of the edit table: a place's value in the base, each side's edit, the result, and what became of the edits.
 import { Fragment, useState } from 'react';
-import { truncateEnd } from '../../../base/text/truncate';
+import { truncateEnd } from '#base/text/truncate.ts';
 import { TONE_MARKS } from '../../../conflicts/checker/conflict-list';
 import { Button } from '../../components/button';
 import { versionVariables } from '../../format/version-colours';

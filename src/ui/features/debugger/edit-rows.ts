@@ -1,6 +1,6 @@
 // The model of the edit table: one row for each edited place, the worst first, and the fields that nobody changed.
-import { countOf } from '../../../base/text/count-of';
-import { truncateEnd } from '../../../base/text/truncate';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateEnd } from '#base/text/truncate.ts';
 import type { Expectation } from '../../../conflicts/checker/expected';
 import { judgedPlaces } from '../../../conflicts/checker/judged-places';
 import { isStamp, type MergeOutcome, rankOfPlace } from '../../../conflicts/checker/own-conflict';

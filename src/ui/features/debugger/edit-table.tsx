@@ -1,6 +1,6 @@
 // A conflict as a table: a row for each edited place, and a column for the base, each side and the result.
 import { Fragment, type ReactNode, useMemo, useState } from 'react';
-import { countOf } from '../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import type { MergeOutcome } from '../../../conflicts/checker/own-conflict';
 import { indentedLiteral } from '../../../conflicts/model/tagged';
 import { Button } from '../../components/button';

@@ -1,6 +1,7 @@
 // Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
 
 import { useMemo } from 'react';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import type { OwnCheck } from '../../../conflicts/checker/own-check';
 import { readResult } from '../../../conflicts/checker/read-result';
 import {
@@ -15,7 +16,6 @@ import {
 } from '../../../conflicts/checker/report';
 import type { TestedCode } from '../../../conflicts/copied-test/test-source';
 import { isModelGiven, type ModelSpec } from '../../../conflicts/model/model-spec';
-import { parseRun } from '../../../lab/runs/run-file';
 import { Button } from '../../components/button';
 import { BehaviourTable } from './behaviour-table';
 import { editForm, modelText } from './conflict-form';

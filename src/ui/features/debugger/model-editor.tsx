@@ -1,8 +1,8 @@
 // Shows the data model (how each field should merge) and lets the user correct it, per field or as JSON.
 
 import { useMemo } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
-import { parseJsonFile } from '../../../base/text/json-text';
+import { thrownMessage } from '#base/lab-error.ts';
+import { parseJsonFile } from '#base/text/json-text.ts';
 import { parseModel } from '../../../conflicts/checker/check-input';
 import { modelFor } from '../../../conflicts/model/declarations';
 import { locationText } from '../../../conflicts/model/diff';

@@ -1,7 +1,8 @@
 // The page's side of `ringside-lab debug`, where the function runs in the user's Node. The page sends only data.
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
-import { textDigest } from '../../../base/sha256';
+import { thrownMessage } from '#base/lab-error.ts';
+import { textDigest } from '#base/sha256.ts';
+import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
 import type { DebugRun } from '../../../conflicts/calls/debug-run';
 import { conflictFile, type SharedConflict } from '../../../conflicts/checker/conflict-link';
 import type { ListedVerdict } from '../../../conflicts/checker/conflict-list';
@@ -10,7 +11,6 @@ import type { MergeReport } from '../../../conflicts/checker/report';
 import { type ModuleStatus, parseResponse, TOKEN_PARAMETER } from '../../../conflicts/debug-protocol';
 import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import { UNDEFINED } from '../../../conflicts/model/tagged';
-import type { ConflictExport } from '../../../interop/data/database-export';
 import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
 import { editForm, modelText, openModuleData } from './conflict-form';
 import { openExport, resumeExport } from './conflict-import';

@@ -1,8 +1,9 @@
 // Opens a key's siblings in the conflict debugger.
+
+import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { commonAncestors } from '#simulator/trace/projections/version-graph.ts';
 import { findKeyAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
 import type { Conflict } from '../../../conflicts/model/field';
-import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
-import { commonAncestors } from '../../../trace/projections/version-graph';
 import { navigate } from '../../browser/address';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';

@@ -1,13 +1,13 @@
 // Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
 
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { judgedPlaces } from '../../../conflicts/checker/judged-places';
 import { findingsAt, type MergeOutcome } from '../../../conflicts/checker/own-conflict';
 import type { Replay } from '../../../conflicts/checker/replay';
 import { locationText } from '../../../conflicts/model/diff';
 import type { Conflict } from '../../../conflicts/model/field';
 import type { ModelSpec } from '../../../conflicts/model/model-spec';
-import type { Run } from '../../../lab/runs/run-file';
 import { navigate } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';

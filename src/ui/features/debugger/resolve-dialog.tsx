@@ -1,12 +1,12 @@
 // Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
 // reads every reachable replica.
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import { returnedVersions } from '#simulator/trace/events/response-values.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { actorNotes } from '#simulator/trace/text/shared-text.ts';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
-import type { ObservableLab, OperationResult, PlainValue } from '../../../lab/api/lab-api';
-import { covers, versionId } from '../../../trace/events/causality';
-import { returnedVersions } from '../../../trace/events/response-values';
-import { keyStateOf } from '../../../trace/facts/replicas';
-import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';

@@ -1,6 +1,6 @@
 // What to do about an import or a global that the sandbox lacks: run the file in Node, supply the import, or ignore it.
 import { useEffect } from 'react';
-import { shellWord, withShellNote } from '../../../base/text/shell-word';
+import { shellWord, withShellNote } from '#base/text/shell-word.ts';
 import { IGNORED_IMPORT, isOwnFile } from '../../../conflicts/ignored-import';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';

@@ -1,7 +1,7 @@
 // Shares the debugger's work as a link, or as a file if a link would be too long.
 import { useState } from 'react';
-import { tryIgnoringLabError } from '../../../base/lab-error';
-import { countOf } from '../../../base/text/count-of';
+import { tryIgnoringLabError } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
 import { conflictFile, conflictLink, type SharedConflict } from '../../../conflicts/checker/conflict-link';
 import { pageUrl } from '../../browser/address';
 import { copyText } from '../../browser/clipboard';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { create } from '../../../lab/node-lab';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { create } from '#simulator/lab/node-lab.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { describeUnseenVersions, siblingOrigins } from './sibling-text';
 
 it('sibling descriptions give the client, time and coordinator, including for tombstones', async () => {

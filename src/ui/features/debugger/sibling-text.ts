@@ -1,12 +1,12 @@
 // Describes siblings for the resolve dialog: who wrote them, what they change, and which versions a read missed.
 
-import { findIdentityField, itemIdOf } from '../../../base/identity-field';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { truncateMiddle } from '../../../base/text/truncate';
-import type { PlainValue } from '../../../lab/api/lab-api';
-import { covers, versionId } from '../../../trace/events/causality';
-import { keyStateOf } from '../../../trace/facts/replicas';
-import type { ClusterView, RequestView } from '../../../trace/views/views';
+import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex } from '../../format/version-colours';
 import { versionLabelsText } from '../../selectors/key-summary';

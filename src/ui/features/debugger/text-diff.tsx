@@ -1,6 +1,6 @@
 // The changed lines of a text, with their removed and added words.
 import { Fragment, useMemo } from 'react';
-import { countOf } from '../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { diffLines, type Segment, withVisibleSpace } from './text-lines';
 
 /** A rewritten document must not freeze the page. */

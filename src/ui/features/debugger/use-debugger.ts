@@ -1,7 +1,8 @@
 // Derives everything that the conflict debugger shows from its form.
 
 import { useMemo, useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
+import { obstacleOf } from '#simulator/interop/data/database-export.ts';
 import type { DebugRun } from '../../../conflicts/calls/debug-run';
 import { isSearchable } from '../../../conflicts/checker/check-input';
 import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
@@ -15,7 +16,6 @@ import type { Conflict } from '../../../conflicts/model/field';
 import { mentionsJsonParse } from '../../../conflicts/model/json-strings';
 import { plainConflict } from '../../../conflicts/model/tagged';
 import { mergeFunctionSourceFor, TEMPLATE_CALL } from '../../../conflicts/model-template';
-import { obstacleOf } from '../../../interop/data/database-export';
 import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm, useConflictOnCluster } from './conflict-form';
 import { useIsListed, useOpenExport } from './conflict-import';
 import { useDataModel } from './model-editor';

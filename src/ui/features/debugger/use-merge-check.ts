@@ -1,7 +1,7 @@
 // Checks the merge function in a worker after each edit, and says what the edit changed.
 
 import { useEffect, useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { isProblem } from '../../../conflicts/checker/behaviour-table';
 import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
 import { type MergeReport, tableRows } from '../../../conflicts/checker/report';

@@ -1,5 +1,5 @@
 // The name and the colour of each version of a conflict. The inputs, the table and the headline share them.
-import { isRevision, rankLeaves, shortRevisionId } from '../../../base/couchdb-revision';
+import { isRevision, rankLeaves, shortRevisionId } from '#base/couchdb-revision.ts';
 import type { Conflict } from '../../../conflicts/model/field';
 import { sideName } from '../../../conflicts/model/intended';
 import { versionColourIndex } from '../../format/version-colours';

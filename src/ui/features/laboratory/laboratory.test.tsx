@@ -3,10 +3,10 @@
 
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Locator, page, userEvent } from 'vitest/browser';
-import { type Comparison, validateComparison } from '../../../analysis/comparison/comparison';
-import { summarise } from '../../../analysis/comparison/report';
-import { labTime, nodeId } from '../../../base/ids';
-import { STAGES, type Stage } from '../../../base/view-names';
+import { labTime, nodeId } from '#base/ids.ts';
+import { STAGES, type Stage } from '#base/view-names.ts';
+import { type Comparison, validateComparison } from '#simulator/analysis/comparison/comparison.ts';
+import { summarise } from '#simulator/analysis/comparison/report.ts';
 import { writeUntil } from '../../actions/sample-data';
 import { playHistory } from '../../playback/replay';
 import { changeForm } from '../../state/clients';

@@ -2,12 +2,12 @@
 // The pages for teachers.
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commands, page } from 'vitest/browser';
-import { parseAssignment } from '../../../course/assignments/assignment-file';
-import { draftFromFile } from '../../../course/lessons/editing/draft';
-import { LESSON_FORMAT } from '../../../course/lessons/lesson-schema';
-import { collectFiles } from '../../../interop/gradebook/collect-files';
-import { type Gradebook, gradeClass } from '../../../interop/gradebook/gradebook';
-import { buildRoster } from '../../../interop/gradebook/roster';
+import { parseAssignment } from '#course/assignments/assignment-file.ts';
+import { collectFiles } from '#course/gradebook/collect-files.ts';
+import { type Gradebook, gradeClass } from '#course/gradebook/gradebook.ts';
+import { buildRoster } from '#course/gradebook/roster.ts';
+import { draftFromFile } from '#course/lessons/editing/draft.ts';
+import { LESSON_FORMAT } from '#course/lessons/lesson-schema.ts';
 import { mount } from '../../testing/mount';
 import { ClassResults } from './gradebook/class-results';
 import { GradingPage } from './gradebook/grading-page';

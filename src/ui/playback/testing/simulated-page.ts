@@ -1,9 +1,9 @@
 // A real lab and its real playback on a simulated wall clock, so that minutes of a page's life take milliseconds.
 
-import { ConductorService } from '../../../lab/conductor-client/conductor-service';
-import { createInProcessExecutor } from '../../../lab/conductor-client/in-process';
-import { RingLab } from '../../../lab/facade/ring-lab';
-import { create } from '../../../lab/node-lab';
+import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
+import { createInProcessExecutor } from '#simulator/lab/conductor-client/in-process.ts';
+import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { currentNodes } from '../../context/nodes';
 import { Narrator } from '../../features/laboratory/story/narrator';
 import { viewAt } from '../../state/view-at';

@@ -1,9 +1,9 @@
 // A page without a browser. It performs the session's effects on plain data, and the test decides when and how each
 // asynchronous one ends.
 
-import type { NarratedStep } from '../../../course/lessons/narrate-lesson';
-import type { Move } from '../../../course/lessons/task-schema';
-import type { Run } from '../../../lab/runs/run-file';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { RouteChange } from '../../state/runs';
 import type { ViewPosition } from '../../state/ui-store';
 import { type ActiveLesson, stepRoute } from '../active-lesson';

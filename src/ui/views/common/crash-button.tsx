@@ -1,5 +1,5 @@
 // Crashes a node and lets the cluster run, so that the user can watch the failure being detected.
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { Button } from '../../components/button';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';

@@ -1,9 +1,9 @@
 // The cut links of a diagram, in words.
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { isCut } from '../../../trace/facts/faults';
-import type { ClusterView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { isCut } from '#simulator/trace/facts/faults.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 const MAX_NAMED_LINKS = 6;
 const MAX_NAMED_NODES = 8;

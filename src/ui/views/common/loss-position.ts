@@ -1,6 +1,6 @@
 // Where to draw a message's loss. The network model drops a message on a cut or lossy link as soon as it is sent. To
 // make the loss visible, the message is drawn travelling about halfway first.
-import type { MessageView } from '../../../trace/views/views';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 
 export type Loss = 'loss' | 'cut' | 'dead' | 'hand';
 

@@ -1,5 +1,5 @@
 // The shape of each message type.
-import type { MessageKind } from '../../../trace/events/event';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
 import type { ResolvedTheme } from './use-theme';
 
 export type Shape =

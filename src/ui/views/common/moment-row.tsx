@@ -1,6 +1,6 @@
 // A line of a history, which moves the playhead to its time.
 import type { ComponentProps } from 'react';
-import type { LabTime, NodeId } from '../../../base/ids';
+import type { LabTime, NodeId } from '#base/ids.ts';
 import { clockText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 

@@ -1,9 +1,9 @@
 // What every view's model is computed from. The page, embeds, slides and tests all describe a moment this way.
-import type { LabTime, NodeId } from '../../../base/ids';
-import type { Settings } from '../../../trace/events/event';
-import type { TraceLog } from '../../../trace/log/trace-log';
-import type { Beat } from '../../../trace/story/beat';
-import type { ClusterView } from '../../../trace/views/views';
+import type { LabTime, NodeId } from '#base/ids.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Subject } from '../../playback/playback';
 
 export interface Moment {

@@ -1,7 +1,7 @@
 // What the pointer shares between the network and the hash ring. Neither changes the selection or the cluster.
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import type { Place } from '../ring/walk/walk';
 
 /** The node under the pointer in the network. The hash ring marks its tokens and ranges. */

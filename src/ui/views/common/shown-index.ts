@@ -1,4 +1,4 @@
-import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { ShownView } from '../../playback/view-source';
 import { useUiStore } from '../../state/ui-store';
 

@@ -1,5 +1,5 @@
 // Which figure the Overview has open: the one that the user keeps, or else that of the lesson's step or of the caption.
-import type { Mechanism } from '../../../base/view-names';
+import type { Mechanism } from '#base/view-names.ts';
 import { useLab } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';
 import { useScreen } from '../../session/use-screen';

@@ -1,6 +1,6 @@
 // What a view needs to share its subject with the page: the user's choices inside it, and the caption.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { Beat } from '../../../trace/story/beat';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { useLab } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useNarration } from '../../context/use-narration';

@@ -2,8 +2,8 @@
 
 import { Loader } from 'lucide-react';
 import { type ReactNode, useContext } from 'react';
-import type { Stage } from '../../../base/view-names';
-import type { DiagramPart } from '../../../course/parts';
+import type { Stage } from '#base/view-names.ts';
+import type { DiagramPart } from '#course/parts.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PinnedEnd } from '../../components/pinned-end';

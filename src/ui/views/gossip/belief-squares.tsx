@@ -1,9 +1,9 @@
 // Draws membership entries as coloured squares, where they are too many or too small for their counters.
-import { getOrInsert } from '../../../base/collections';
-import { type NodeId, usFromMs } from '../../../base/ids';
-import { isResponsive } from '../../../trace/facts/faults';
-import { sidesOf } from '../../../trace/facts/partition';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
+import { getOrInsert } from '#base/collections.ts';
+import { type NodeId, usFromMs } from '#base/ids.ts';
+import { isResponsive } from '#simulator/trace/facts/faults.ts';
+import { sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 
 /** `stopped` is any entry of a node that is down or paused. `blank` is one that a lesson hides. */
 export type Tone = 'up' | 'risen' | 'restarted' | 'suspected' | 'down' | 'stopped' | 'blank';

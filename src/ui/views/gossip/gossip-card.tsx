@@ -1,9 +1,9 @@
 // A node's card in the Gossip view: its membership table, and how long the node in question has been silent.
 
-import { type NodeId, usFromMs } from '../../../base/ids';
-import { type Focus, type GossipState, lastSuspicion } from '../../../trace/headlines/gossip-focus';
-import { ageText } from '../../../trace/headlines/gossip-headline';
-import type { MemberStatusView } from '../../../trace/views/views';
+import { type NodeId, usFromMs } from '#base/ids.ts';
+import { type Focus, type GossipState, lastSuspicion } from '#simulator/trace/headlines/gossip-focus.ts';
+import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
+import type { MemberStatusView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../format/numbers';
 import { isIsolated, isResponsive } from '../../selectors/node-conditions';
 import type { Box } from '../picture/geometry/label-placement';

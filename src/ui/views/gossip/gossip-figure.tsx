@@ -1,13 +1,13 @@
 // The figure of gossip: every node's membership table, or in a large cluster, who has heard of one failure.
 
 import type { ReactNode } from 'react';
-import { isLargeCluster } from '../../../base/cluster-size';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { DiagramPart } from '../../../course/parts';
-import { isResponsive } from '../../../trace/facts/faults';
-import { gossipFinding, gossipFindingText } from '../../../trace/headlines/gossip-finding';
-import { spreadHeadline, spreadHeadlineText } from '../../../trace/headlines/spread-headline';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { isResponsive } from '#simulator/trace/facts/faults.ts';
+import { gossipFinding, gossipFindingText } from '#simulator/trace/headlines/gossip-finding.ts';
+import { spreadHeadline, spreadHeadlineText } from '#simulator/trace/headlines/spread-headline.ts';
 import { useLab, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';

@@ -1,7 +1,7 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
-import type { DiagramPart } from '../../../course/parts';
-import { type Focus, type GossipState, gossipingNodes } from '../../../trace/headlines/gossip-focus';
-import { type GossipHeadline, gossipHeadline } from '../../../trace/headlines/gossip-headline';
+import type { DiagramPart } from '#course/parts.ts';
+import { type Focus, type GossipState, gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
+import { type GossipHeadline, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
 import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';

@@ -1,11 +1,11 @@
 // Paints the nodes' cards and links, and the latest round of messages between them.
 
 import { memo, useCallback } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { type Sides, sidesOf } from '../../../trace/facts/partition';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { type Sides, sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 import type { Size } from '../../browser/use-size';
 import { useScreen } from '../../session/use-screen';
 import { describeCuts } from '../common/cut-text';

@@ -1,7 +1,7 @@
 // Checks the messages that the gossip view draws against real clusters.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { create } from '../../../lab/node-lab';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { countersOf, recentRounds, roundToShow, suspectsOf } from './gossip-rounds';
 
 function stateOf(lab: ObservableLab) {

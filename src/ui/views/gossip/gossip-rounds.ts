@@ -1,12 +1,12 @@
 // Reads the latest rounds of gossip and of confirmation requests from the trace. The trace does not record what a
 // message contains, so its counters are reconstructed from the sender's table at the time it was sent.
 
-import type { LabTime, MessageId, NodeId } from '../../../base/ids';
-import type { EventOf, LabEvent } from '../../../trace/events/event';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
-import type { GrowingTrace, TraceLog } from '../../../trace/log/trace-log';
-import type { Beat } from '../../../trace/story/beat';
-import type { ClusterView } from '../../../trace/views/views';
+import type { LabTime, MessageId, NodeId } from '#base/ids.ts';
+import type { EventOf, LabEvent } from '#simulator/trace/events/event.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
+import type { GrowingTrace, TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Loss } from '../common/loss-position';
 
 /** A table entry: a heartbeat counter, or the mark that the node is down. */

@@ -1,9 +1,9 @@
 // The row of gossip: the membership tables in miniature, and what the failure detectors believe.
 import { useMemo } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { type GossipFinding, gossipFinding, gossipFindingText } from '../../../trace/headlines/gossip-finding';
-import { gossipingNodes } from '../../../trace/headlines/gossip-focus';
-import { MAX_OBSERVERS } from '../../../trace/projections/membership';
+import type { NodeId } from '#base/ids.ts';
+import { type GossipFinding, gossipFinding, gossipFindingText } from '#simulator/trace/headlines/gossip-finding.ts';
+import { gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
+import { MAX_OBSERVERS } from '#simulator/trace/projections/membership.ts';
 import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { RowContent } from '../common/row-content';

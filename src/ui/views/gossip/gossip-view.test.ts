@@ -2,12 +2,12 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { create } from '../../../lab/node-lab';
-import { resolveFocus } from '../../../trace/headlines/gossip-focus';
-import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
-import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { resolveFocus } from '#simulator/trace/headlines/gossip-focus.ts';
+import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '#simulator/trace/headlines/gossip-headline.ts';
+import { HeartbeatHistory } from '#simulator/trace/log/heartbeat-history.ts';
 import { nodeStatus } from '../network/scene/node-status';
 import { toneOf } from './belief-squares';
 import { HeartbeatChart } from './heartbeat-chart';

@@ -2,9 +2,9 @@
 // the progress of a suspicion.
 
 import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
-import { isLargeCluster } from '../../../base/cluster-size';
-import { type NodeId, nodeId } from '../../../base/ids';
-import type { DiagramPart } from '../../../course/parts';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
 import {
   type Focus,
   type GossipState,
@@ -12,10 +12,10 @@ import {
   MAX_FULLY_MONITORED,
   peerEntriesFor,
   unreachedBy,
-} from '../../../trace/headlines/gossip-focus';
-import { gossipDetailText, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
-import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
-import type { SuspicionsView } from '../../../trace/views/views';
+} from '#simulator/trace/headlines/gossip-focus.ts';
+import { gossipDetailText, gossipHeadlineText } from '#simulator/trace/headlines/gossip-headline.ts';
+import { HeartbeatHistory } from '#simulator/trace/log/heartbeat-history.ts';
+import type { SuspicionsView } from '#simulator/trace/views/views.ts';
 import { lazyComponent } from '../../browser/lazy-component';
 import { type Size, useSize } from '../../browser/use-size';
 import { PlainSelect } from '../../components/fields';

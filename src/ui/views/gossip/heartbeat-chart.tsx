@@ -1,15 +1,15 @@
 // Plots one node's heartbeat counter over time. Each line shows the latest value that one node knows.
 import { scaleLinear } from 'd3';
-import { type NodeId, usFromMs } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
+import { type NodeId, usFromMs } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
 import {
   type Focus,
   type GossipState,
   lastSuspicion,
   MAX_FULLY_MONITORED,
-} from '../../../trace/headlines/gossip-focus';
-import type { FaultPeriod } from '../../../trace/log/fault-history';
-import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
+} from '#simulator/trace/headlines/gossip-focus.ts';
+import type { FaultPeriod } from '#simulator/trace/log/fault-history.ts';
+import type { HeartbeatHistory, HeartbeatSample } from '#simulator/trace/log/heartbeat-history.ts';
 import type { Size } from '../../browser/use-size';
 import { nodeListText } from '../../format/numbers';
 import { boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';

@@ -1,11 +1,11 @@
 // The membership tables, one in each row: with their counters if they fit, or else as squares. The Gossip view's entries
 // have more details than the figure's, and can be chosen.
 
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { isDown } from '../../../trace/facts/faults';
-import type { Focus } from '../../../trace/headlines/gossip-focus';
-import { ageText } from '../../../trace/headlines/gossip-headline';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { isDown } from '#simulator/trace/facts/faults.ts';
+import type { Focus } from '#simulator/trace/headlines/gossip-focus.ts';
+import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
 import type { FigureRoom } from '../common/figure-frame';
 import { estimateWidth } from '../picture/geometry/text-fit';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';

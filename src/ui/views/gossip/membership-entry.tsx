@@ -1,9 +1,9 @@
 // One entry of a node's membership table, as the cards and the tables draw it.
 
 import { memo } from 'react';
-import { type NodeId, usFromMs } from '../../../base/ids';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
-import type { MemberStatusView } from '../../../trace/views/views';
+import { type NodeId, usFromMs } from '#base/ids.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
+import type { MemberStatusView } from '#simulator/trace/views/views.ts';
 import type { Tone } from './belief-squares';
 import { CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
 import type { ShownGossip } from './shown-gossip';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId } from '../../../base/ids';
-import type { MemberStatusView } from '../../../trace/views/views';
+import { labTime, nodeId } from '#base/ids.ts';
+import type { MemberStatusView } from '#simulator/trace/views/views.ts';
 import { describeMembership, membershipCellState } from './membership-text';
 
 const belief = (change: Partial<MemberStatusView> = {}): MemberStatusView => ({

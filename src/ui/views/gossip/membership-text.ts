@@ -1,7 +1,7 @@
 // Describes one entry of a node's membership table.
 
-import { ageText } from '../../../trace/headlines/gossip-headline';
-import type { MemberStatusView, NodeView } from '../../../trace/views/views';
+import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
+import type { MemberStatusView, NodeView } from '#simulator/trace/views/views.ts';
 
 export interface MembershipCell {
   readonly believer: string;

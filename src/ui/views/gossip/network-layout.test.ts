@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
+import { nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
 import { isBoxInside } from '../picture/geometry/label-placement';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutGossip } from './network-layout';

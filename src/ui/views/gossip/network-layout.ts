@@ -1,7 +1,7 @@
 // Places each node's card, which holds its membership table, as the Overview places it, and joins the cards by links.
 
-import type { NodeId } from '../../../base/ids';
-import type { Sides } from '../../../trace/facts/partition';
+import type { NodeId } from '#base/ids.ts';
+import type { Sides } from '#simulator/trace/facts/partition.ts';
 import type { Size } from '../../browser/use-size';
 import { layoutNetwork } from '../network/layout/network-layout';
 import { type Box, centreOf, distanceToBox } from '../picture/geometry/label-placement';

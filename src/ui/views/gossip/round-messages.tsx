@@ -1,9 +1,9 @@
 // Draws one round's messages. They travel with the frame clock, and then rest on their links until the next round.
 
 import { useEffect, useRef } from 'react';
-import type { MessageId, NodeId } from '../../../base/ids';
-import { truncateMiddle } from '../../../base/text/truncate';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
+import type { MessageId, NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { boxAround, centreOf, insetBox, labelPlacer } from '../picture/geometry/label-placement';

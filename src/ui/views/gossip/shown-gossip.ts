@@ -1,9 +1,9 @@
 // Removes the parts that a lesson hides from the gossip state. The cards, the matrix, the figure and their spoken texts
 // use the result.
-import type { NodeId } from '../../../base/ids';
-import { DIAGRAM_PARTS, type DiagramPart } from '../../../course/parts';
-import type { GossipState } from '../../../trace/headlines/gossip-focus';
-import type { MemberStatusView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { DIAGRAM_PARTS, type DiagramPart } from '#course/parts.ts';
+import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
+import type { MemberStatusView } from '#simulator/trace/views/views.ts';
 import { partOf, type Round } from './gossip-rounds';
 
 /** Its view lacks the hidden entries and their suspicions, and `nodes` the hidden nodes. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId } from '../../../base/ids';
-import type { SuspicionsView, SuspicionView } from '../../../trace/views/views';
+import { labTime, nodeId } from '#base/ids.ts';
+import type { SuspicionsView, SuspicionView } from '#simulator/trace/views/views.ts';
 import { suspicionEpisodes } from './suspicion-episodes';
 
 const n1 = nodeId('n1');

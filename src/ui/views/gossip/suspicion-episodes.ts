@@ -1,7 +1,7 @@
 // Groups suspicions into episodes. An episode runs from the first suspicion of a node until no peer suspects it.
-import type { LabTime, NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { RefutationView, SelfDoubtView, SuspicionsView, SuspicionView } from '../../../trace/views/views';
+import type { LabTime, NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { RefutationView, SelfDoubtView, SuspicionsView, SuspicionView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../format/numbers';
 
 export interface EpisodeLine {

@@ -1,10 +1,15 @@
 // The steps of one node's failure detector for one peer: silent, suspected, confirmed, marked down and up again.
 
-import type { LabTime } from '../../../base/ids';
-import { type Focus, type GossipState, lastSuspicion, recoveryReason } from '../../../trace/headlines/gossip-focus';
-import { ageText } from '../../../trace/headlines/gossip-headline';
-import { instantText } from '../../../trace/text/units';
-import type { SuspicionView } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import {
+  type Focus,
+  type GossipState,
+  lastSuspicion,
+  recoveryReason,
+} from '#simulator/trace/headlines/gossip-focus.ts';
+import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
+import { instantText } from '#simulator/trace/text/units.ts';
+import type { SuspicionView } from '#simulator/trace/views/views.ts';
 import { durationText, nodeListText } from '../../format/numbers';
 
 export interface PathStep {

@@ -1,6 +1,6 @@
 // Gives the Gossip view the network's gestures: cutting and healing links, the lasso and a node's menu.
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useAllows, useShows } from '../../session/use-screen';

@@ -1,9 +1,9 @@
 // Groups the grid's cells by the side of a partition, or else by region.
 import { useMemo } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { nodesOfDatacenter } from '../../../trace/facts/datacenters';
-import type { ClusterView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useNodes } from '../../context/nodes';
 import { datacenterNames } from '../../selectors/datacenters';
 import { partitionSides } from '../network/scene/partition-sides';

@@ -1,9 +1,9 @@
 // What the Overview's grid shows: the few nodes that work on a key, or those that take part in a ring change.
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { isDown } from '../../../trace/facts/faults';
-import { shareText } from '../../../trace/text/units';
-import type { ClusterView, RingMovesView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { isDown } from '#simulator/trace/facts/faults.ts';
+import { shareText } from '#simulator/trace/text/units.ts';
+import type { ClusterView, RingMovesView } from '#simulator/trace/views/views.ts';
 import { nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 

@@ -1,5 +1,5 @@
 // Draws a grid's cells, headings, arrows and names on a canvas.
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import type { ResolvedTheme } from '../common/use-theme';
 import { type Box, centreOf, insetBox, labelPlacer } from '../picture/geometry/label-placement';
 import { clamp } from '../picture/geometry/ring-geometry';

@@ -1,12 +1,12 @@
 // Words and colours the spread of the news that a node is down.
 
-import { monitorsOf } from '../../../analysis/epidemic/monitors';
-import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
-import { type NodeId, usFromMs } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { NewsSpread } from '../../../trace/facts/news-spread';
-import { type SpreadState, spreadHeadline, spreadHeadlineText } from '../../../trace/headlines/spread-headline';
-import { timeSpanText } from '../../../trace/text/units';
+import { type NodeId, usFromMs } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { monitorsOf } from '#simulator/analysis/epidemic/monitors.ts';
+import type { ReferenceSpread } from '#simulator/analysis/epidemic/reference-spread.ts';
+import type { NewsSpread } from '#simulator/trace/facts/news-spread.ts';
+import { type SpreadState, spreadHeadline, spreadHeadlineText } from '#simulator/trace/headlines/spread-headline.ts';
+import { timeSpanText } from '#simulator/trace/text/units.ts';
 import { nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 

@@ -1,5 +1,5 @@
 // The search box of the grid.
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 
 /** Reads a name (`n7`), its number (`7`) or a range (`n7-n20`, `7 to 20`). Returns no nodes if a name is unknown. */
 export function findNodes(nodes: readonly NodeId[], typed: string): readonly NodeId[] {

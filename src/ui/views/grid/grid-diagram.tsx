@@ -1,9 +1,9 @@
 // The main picture of a large cluster: a grid of all nodes, beside the cards of those that work on the selected key.
 import { useMemo } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { truncateMiddle } from '../../../base/text/truncate';
-import { isRoutineMessage } from '../../../trace/events/routine';
-import type { ClusterView, MessageView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { isRoutineMessage } from '#simulator/trace/events/routine.ts';
+import type { ClusterView, MessageView } from '#simulator/trace/views/views.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
 import { useShows } from '../../session/use-screen';

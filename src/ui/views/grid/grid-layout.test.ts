@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { findNodes } from './find-nodes';
 import { layoutGrid, nodesBetween } from './grid-layout';
 

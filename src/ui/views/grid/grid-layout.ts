@@ -1,5 +1,5 @@
 // Places one square cell for each node, in rows, with a block of rows for each group.
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import type { Size } from '../../browser/use-size';
 import type { Box } from '../picture/geometry/label-placement';
 import type { Point } from '../picture/geometry/ring-geometry';

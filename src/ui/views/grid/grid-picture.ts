@@ -1,7 +1,7 @@
 // What a grid shows: every node is in exactly one class, which has a colour and a count in the legend.
-import type { NodeId } from '../../../base/ids';
-import { isDown } from '../../../trace/facts/faults';
-import type { ClusterView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { isDown } from '#simulator/trace/facts/faults.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 export type CellTone = 'plain' | 'soft' | 'strong' | 'waiting' | 'new' | 'down' | 'paused';
 

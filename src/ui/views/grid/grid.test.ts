@@ -2,14 +2,14 @@
 // @module-tag long
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../../base/ids';
-import { create } from '../../../lab/node-lab';
-import type { LabEvent } from '../../../trace/events/event';
-import { isRoutine } from '../../../trace/events/routine';
-import { EventFeed } from '../../../trace/log/event-feed';
-import { NewsHistory } from '../../../trace/log/news-history';
-import { TRACE_LIMITS, TraceLog } from '../../../trace/log/trace-log';
-import { beatsOf } from '../../../trace/story/story';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { isRoutine } from '#simulator/trace/events/routine.ts';
+import { EventFeed } from '#simulator/trace/log/event-feed.ts';
+import { NewsHistory } from '#simulator/trace/log/news-history.ts';
+import { TRACE_LIMITS, TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { transferPicture } from './cluster-picture';
 import { epidemicPicture, growthText } from './epidemic-picture';
 

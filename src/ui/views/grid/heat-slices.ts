@@ -1,6 +1,6 @@
 // Counts the keys and recent requests in each slice of the heat map.
-import type { Ring } from '../../../lab/settings/ring-queries';
-import type { ClusterView } from '../../../trace/views/views';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type HeatSlice, SLICES } from '../network/scene/heat';
 import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 

@@ -1,8 +1,8 @@
 // A grid with one cell for each node, between its legend and the actions on the selected nodes.
 
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';

@@ -1,8 +1,8 @@
 // Finds nodes by name, and kills, starts or cuts off the selected ones.
 import { useState } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { isDown } from '../../../trace/facts/faults';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { isDown } from '#simulator/trace/facts/faults.ts';
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { useActions, useView } from '../../context/lab-context';

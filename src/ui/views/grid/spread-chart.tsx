@@ -1,13 +1,13 @@
 // Plots the share of nodes that know of a failure over time, beside real runs of smaller clusters.
 import { scaleLinear } from 'd3';
 import { useEffect, useState } from 'react';
-import { referenceSpreads } from '../../../analysis/epidemic/epidemic-client';
-import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
-import { usFromMs } from '../../../base/ids';
-import { thrownMessage } from '../../../base/lab-error';
-import { countOf } from '../../../base/text/count-of';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import type { SpreadCurve } from '../../../trace/facts/news-spread';
+import { usFromMs } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { referenceSpreads } from '#simulator/analysis/epidemic/epidemic-client.ts';
+import type { ReferenceSpread } from '#simulator/analysis/epidemic/reference-spread.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { SpreadCurve } from '#simulator/trace/facts/news-spread.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { useTheme } from '../common/use-theme';

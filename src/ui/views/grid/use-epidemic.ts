@@ -1,9 +1,9 @@
 // Chooses the failure that a large cluster's Gossip view and figure follow, and tracks the spread of its news.
 import { useMemo, useState } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { isResponsive } from '../../../trace/facts/faults';
-import { NewsHistory } from '../../../trace/log/news-history';
-import type { ClusterView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { isResponsive } from '#simulator/trace/facts/faults.ts';
+import { NewsHistory } from '#simulator/trace/log/news-history.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useLab, useView } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';
 import { clockText } from '../../format/numbers';

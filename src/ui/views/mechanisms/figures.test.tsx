@@ -2,10 +2,10 @@
 // The figures of the Overview.
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { assert } from '../../../base/assert';
-import { nodeId } from '../../../base/ids';
-import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
-import { preferenceListOf, ringOf } from '../../../lab/settings/ring-queries';
+import { assert } from '#base/assert.ts';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { preferenceListOf, ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { ConfigInput } from '../../context/page-context';
 import { ResolveDialog } from '../../features/debugger/resolve-dialog';
 import { elementsToSvg } from '../../features/laboratory/image-export/element-to-svg';

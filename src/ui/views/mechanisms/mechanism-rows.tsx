@@ -2,7 +2,7 @@
 
 import { Pin } from 'lucide-react';
 import { useId } from 'react';
-import { MECHANISM_NAMES, MECHANISMS, type Mechanism } from '../../../base/view-names';
+import { MECHANISM_NAMES, MECHANISMS, type Mechanism } from '#base/view-names.ts';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useNarration } from '../../context/use-narration';
 import { useUiStore } from '../../state/ui-store';

@@ -1,6 +1,6 @@
 // Each mechanism's row and figure. They load after the first paint, so that they do not delay the first put.
 import type { ComponentType } from 'react';
-import type { Mechanism } from '../../../base/view-names';
+import type { Mechanism } from '#base/view-names.ts';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { prefetchedPicture } from '../common/prefetched-picture';
 

@@ -1,6 +1,6 @@
 // The region beside or below the network: the open figures and the four rows.
 
-import { MECHANISMS, type Mechanism } from '../../../base/view-names';
+import { MECHANISMS, type Mechanism } from '#base/view-names.ts';
 import { useSize } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';

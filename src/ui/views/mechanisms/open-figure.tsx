@@ -2,7 +2,7 @@
 
 import { Maximize2 } from 'lucide-react';
 import { useContext, useEffect, useState } from 'react';
-import { MECHANISM_NAMES, type Mechanism } from '../../../base/view-names';
+import { MECHANISM_NAMES, type Mechanism } from '#base/view-names.ts';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { IconButton } from '../../components/icon-button';
 import { useNarration } from '../../context/use-narration';

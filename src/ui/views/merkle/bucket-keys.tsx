@@ -1,14 +1,14 @@
 // The keys of a bucket: one differing key on the cards of both replicas, and a table of all that differ.
 
 import type { CSSProperties } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { MerkleComparison } from '../../../lab/inspection/queries';
-import { LAG_TEXTS, lagText } from '../../../trace/facts/replicas';
-import { actorNotes } from '../../../trace/text/shared-text';
-import { shortKey } from '../../../trace/text/short-value';
-import { versionLabel } from '../../../trace/text/version-label';
-import type { KeyView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
+import { LAG_TEXTS, lagText } from '#simulator/trace/facts/replicas.ts';
+import { actorNotes } from '#simulator/trace/text/shared-text.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { KeyView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { TableHead } from '../../components/table-head';
 import { useViewSelector, useViewSource } from '../../context/lab-context';

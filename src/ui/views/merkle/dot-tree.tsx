@@ -1,6 +1,6 @@
 // The Merkle figure's drawing: the root hashes, a dot for each compared hash, and the key below its bucket.
-import { countOf } from '../../../base/text/count-of';
-import { truncateMiddle } from '../../../base/text/truncate';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
 import type { FigureRoom } from '../common/figure-frame';
 import { centreOf } from '../picture/geometry/label-placement';

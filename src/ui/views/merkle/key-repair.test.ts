@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { create } from '../../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { findKeyRepair } from './key-repair';
 
 const N1 = nodeId('n1');

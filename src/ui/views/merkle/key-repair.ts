@@ -1,8 +1,8 @@
 // Finds the value that an anti-entropy round moves, from what the two replicas held when the round started.
 
-import type { NodeId } from '../../../base/ids';
-import { keyStateOf, replicaStatus } from '../../../trace/facts/replicas';
-import type { ClusterView, MerkleRoundView, VersionNode } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
+import type { ClusterView, MerkleRoundView, VersionNode } from '#simulator/trace/views/views.ts';
 
 export interface KeyRepair {
   readonly key: string;

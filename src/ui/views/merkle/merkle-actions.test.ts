@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { create } from '../../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import type { Actions } from '../../actions/actions';
 import { useRuns } from '../../state/runs';
 import { addKeys, nextStep, watchRepair } from './merkle-actions';

@@ -1,11 +1,11 @@
 // What the Merkle view's buttons do: add keys, create a difference, skip ahead to its repair, and replay a round slowly.
 
-import { addTime, type NodeId } from '../../../base/ids';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import type { MerkleSurvey, ReplicaPair } from '../../../lab/inspection/queries';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription, UPDATED_STOCK } from '../../../trace/story/sample-writes';
-import type { MerkleRoundView } from '../../../trace/views/views';
+import { addTime, type NodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { MerkleSurvey, ReplicaPair } from '#simulator/lab/inspection/queries.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription, UPDATED_STOCK } from '#simulator/trace/story/sample-writes.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { actInTurn } from '../../actions/action-runner';
 import type { Actions } from '../../actions/actions';
 import { withoutPlayback } from '../../actions/sample-data';

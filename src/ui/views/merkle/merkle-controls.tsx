@@ -1,7 +1,7 @@
 // Pickers for what the Merkle view shows: the current state or a past round, the range, and the pair of replicas.
-import { nodeId } from '../../../base/ids';
-import type { MerkleSurvey } from '../../../lab/inspection/queries';
-import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
+import { nodeId } from '#base/ids.ts';
+import type { MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
+import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { useViewSelector } from '../../context/lab-context';

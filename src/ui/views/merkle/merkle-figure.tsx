@@ -1,11 +1,11 @@
 // The Overview's figure for Merkle trees: two replicas' root hashes, and the path down to a key in which they differ.
-import { type NodeId, nodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { truncateMiddle } from '../../../base/text/truncate';
-import { versionId } from '../../../trace/events/causality';
-import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
-import { type ReplicaDifferences, replicaDifferences } from '../../../trace/headlines/replica-differences';
-import type { ClusterView } from '../../../trace/views/views';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { merkleHeadlineText } from '#simulator/trace/headlines/merkle-headline.ts';
+import { type ReplicaDifferences, replicaDifferences } from '#simulator/trace/headlines/replica-differences.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { useHiddenParts } from '../../session/use-screen';

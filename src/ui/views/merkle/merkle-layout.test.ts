@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
-import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
+import { nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import { comparisonHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutMerkle, type MerkleLayout, type MerkleRequest } from './merkle-layout';
 import { bucketsUnder, levelOf, type TreeScene, treeNodeState } from './merkle-scene';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { create } from '../../../lab/node-lab';
-import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
+import { create } from '#simulator/lab/node-lab.ts';
+import { merkleHeadlineText } from '#simulator/trace/headlines/merkle-headline.ts';
 import { currentNodes } from '../../context/nodes';
 import { headlineOf, merkleModel, merkleSubject } from './merkle-model';
 

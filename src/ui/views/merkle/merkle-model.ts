@@ -1,11 +1,11 @@
 // The model of the Merkle view: a real anti-entropy round, or else a comparison of two replicas at the playhead.
 
-import { getOrInsert } from '../../../base/collections';
-import type { NodeId } from '../../../base/ids';
-import type { MerkleComparison, MerkleSurvey } from '../../../lab/inspection/queries';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { comparisonHeadline, pairByName, roundHeadline } from '../../../trace/headlines/merkle-headline';
-import type { MerkleRoundView } from '../../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import type { MerkleComparison, MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { comparisonHeadline, pairByName, roundHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { findRound, latestRepair, roundAtStep, runningRound } from '../../selectors/subject';
 import { type MerkleChoice, NOW } from '../../state/view-choices';
 import type { Moment } from '../common/moment';

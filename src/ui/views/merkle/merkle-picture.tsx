@@ -1,9 +1,9 @@
 // The Merkle view's picture: the tree, the bucket that it leads to, and what the search costs.
 
-import { countOf } from '../../../base/text/count-of';
-import type { MerkleComparison } from '../../../lab/inspection/queries';
-import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
-import type { MerkleRoundView } from '../../../trace/views/views';
+import { countOf } from '#base/text/count-of.ts';
+import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
+import { comparisonHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { bytesText, clockText } from '../../format/numbers';

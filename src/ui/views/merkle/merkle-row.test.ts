@@ -1,9 +1,9 @@
 // The Merkle row reads only the trace, and the figure reads the nodes. They must come to the same result.
 import { expect, it } from 'vitest';
-import { labTime } from '../../../base/ids';
-import { pick, randomStream } from '../../../base/random';
-import { create } from '../../../lab/node-lab';
-import { replicaDifferences } from '../../../trace/headlines/replica-differences';
+import { labTime } from '#base/ids.ts';
+import { pick, randomStream } from '#base/random.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { replicaDifferences } from '#simulator/trace/headlines/replica-differences.ts';
 
 const MODES = [{}, { consistency: 'cp' }, { conflicts: 'last-write-wins' }, { versioning: 'plain' }] as const;
 

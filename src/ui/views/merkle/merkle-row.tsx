@@ -1,13 +1,13 @@
 // The Overview's row for Merkle trees: whether the replicas differ, and what their repair waits for.
-import { assertUnreachable } from '../../../base/assert';
-import { countOf } from '../../../base/text/count-of';
-import { pairByName } from '../../../trace/headlines/merkle-headline';
+import { assertUnreachable } from '#base/assert.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { pairByName } from '#simulator/trace/headlines/merkle-headline.ts';
 import {
   type RepairObstacle,
   type ReplicaDifferences,
   replicaDifferences,
-} from '../../../trace/headlines/replica-differences';
-import type { MerkleRoundView } from '../../../trace/views/views';
+} from '#simulator/trace/headlines/replica-differences.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { RowContent } from '../common/row-content';

@@ -1,13 +1,13 @@
 // Under random faults, the displayed trees must be those that the nodes exchange, and inspecting them must not change
 // the run's trace.
 import { expect, inject, it } from 'vitest';
-import { addTime, type LabTime, type NodeId, nodeId } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import type { Inspected, MerkleQuery } from '../../../lab/inspection/queries';
-import { ReplayInspector } from '../../../lab/inspection/replay-inspector';
-import { create } from '../../../lab/node-lab';
-import { branchOf } from '../../../lab/runs/branch';
+import { addTime, type LabTime, type NodeId, nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Inspected, MerkleQuery } from '#simulator/lab/inspection/queries.ts';
+import { ReplayInspector } from '#simulator/lab/inspection/replay-inspector.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { branchOf } from '#simulator/lab/runs/branch.ts';
 import { sceneOfComparison, sceneOfRound } from './merkle-scene';
 
 const NODES = ['n1', 'n2', 'n3', 'n4'].map(nodeId);

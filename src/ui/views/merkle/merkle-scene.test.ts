@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { inNameOrder, type TreeScene } from './merkle-scene';
 
 it('orders the replicas by name, and keeps each hash with its replica', () => {

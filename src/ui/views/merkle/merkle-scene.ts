@@ -1,9 +1,9 @@
 // Builds the tree to draw, either from the current state of two replicas or from the hashes exchanged in a real round.
 
-import type { NodeId } from '../../../base/ids';
-import type { MerkleComparison } from '../../../lab/inspection/queries';
-import { pairByName } from '../../../trace/headlines/merkle-headline';
-import type { MerkleRoundView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
+import { pairByName } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 
 /** Tree nodes are numbered in heap order: the root is 1, and node i has children 2i and 2i+1. */
 export interface TreeScene {

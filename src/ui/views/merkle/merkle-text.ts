@@ -1,10 +1,10 @@
 // The Merkle view's sentences and captions.
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
-import { lagText } from '../../../trace/facts/replicas';
-import { roundObstacle } from '../../../trace/headlines/replica-differences';
-import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '#simulator/lab/inspection/queries.ts';
+import { lagText } from '#simulator/trace/facts/replicas.ts';
+import { roundObstacle } from '#simulator/trace/headlines/replica-differences.ts';
+import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { clockText } from '../../format/numbers';
 import { findKeyRepair } from './key-repair';
 import { bucketsUnder, isAboveRepair, isEmptyAt, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';

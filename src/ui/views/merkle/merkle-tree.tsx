@@ -1,7 +1,7 @@
 // Paints a Merkle tree into a `Picture`. The tree is one tab stop: arrow keys move within it, and Enter opens a bucket.
 
 import { type KeyboardEvent, useState } from 'react';
-import { truncateMiddle } from '../../../base/text/truncate';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { inBox, Lines } from '../picture/picture';
 import { pathThrough } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';

@@ -1,12 +1,12 @@
 // The Merkle view: compares two replicas of a range at the playhead, or shows a real anti-entropy round.
 
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { thrownMessage } from '../../../base/lab-error';
-import { countOf } from '../../../base/text/count-of';
-import type { DiagramPart } from '../../../course/parts';
-import type { MerkleSurvey } from '../../../lab/inspection/queries';
-import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
-import type { MerkleRoundView } from '../../../trace/views/views';
+import { thrownMessage } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
+import { merkleHeadlineText } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { skipToRepair } from './skip-to-repair';
 
 it.each([0, 14_321])('stops at the start of the round that repairs a range, %i ms into the run', async (waitMs) => {

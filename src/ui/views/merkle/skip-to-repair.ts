@@ -1,8 +1,8 @@
 // Skips the quiet time before the anti-entropy round that repairs a range, so that the round itself can play live.
-import { type NodeId, nodeId, usFromMs } from '../../../base/ids';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import type { Settings } from '../../../trace/events/event';
-import type { ClusterView } from '../../../trace/views/views';
+import { type NodeId, nodeId, usFromMs } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { whyRoundCannotRun } from './merkle-text';
 
 const MIN_STEP_MS = 10;

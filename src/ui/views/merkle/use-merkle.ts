@@ -1,6 +1,6 @@
 // Inspects the replicas for the Merkle view's model, and keeps a picture on screen until the next one is ready.
 import { useMemo, useState } from 'react';
-import type { MerkleComparison, MerkleSurvey } from '../../../lab/inspection/queries';
+import type { MerkleComparison, MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
 import { useQuietView } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
 import type { MerkleChoice } from '../../state/view-choices';

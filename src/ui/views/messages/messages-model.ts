@@ -1,9 +1,9 @@
 // The model of the Messages view: a request's headline and its sequence diagram.
 import { shallow } from 'zustand/shallow';
-import { requestHeadline, requestHeadlineText } from '../../../trace/headlines/request-headline';
-import { StoryEvents } from '../../../trace/log/story-events';
-import type { Beat } from '../../../trace/story/beat';
-import type { RequestView } from '../../../trace/views/views';
+import { requestHeadline, requestHeadlineText } from '#simulator/trace/headlines/request-headline.ts';
+import { StoryEvents } from '#simulator/trace/log/story-events.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../common/moment';
 import type { Sequence } from './sequence';
 import { briefSequence, storySequence, withSides } from './sequence-scope';

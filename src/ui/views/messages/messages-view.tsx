@@ -1,8 +1,8 @@
 // The Messages view: a sequence diagram of one request or, with Details, of the story so far.
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { MessageId } from '../../../base/ids';
-import type { DiagramPart } from '../../../course/parts';
+import type { MessageId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useView } from '../../context/lab-context';

@@ -1,7 +1,7 @@
 // Draws a sequence diagram. A message in flight grows towards its receiver with the frame clock.
 
 import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import type { MessageId } from '../../../base/ids';
+import type { MessageId } from '#base/ids.ts';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { Button } from '../../components/button';
 import { WholeValue } from '../../components/whole-value';

@@ -1,16 +1,16 @@
 // Turns trace events into the arrows, notes and spans of a sequence diagram, with their labels.
 
-import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
-import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
-import { returnedValues, returnedVersions } from '../../../trace/events/response-values';
-import { countOfResponse } from '../../../trace/facts/quorum-count';
-import { SessionOpening } from '../../../trace/facts/session-opening';
-import type { Downtime } from '../../../trace/log/fault-history';
-import type { Held, StoryEvent } from '../../../trace/log/story-events';
-import { isRequestMessage } from '../../../trace/projections/exchanges';
-import { MESSAGE_NAMES } from '../../../trace/text/message-names';
-import { OUTCOME_WORDS } from '../../../trace/text/outcome-words';
-import type { FactView, RequestView } from '../../../trace/views/views';
+import { labTime, type MessageId, nodeId, type RequestId } from '#base/ids.ts';
+import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '#simulator/trace/events/event.ts';
+import { returnedValues, returnedVersions } from '#simulator/trace/events/response-values.ts';
+import { countOfResponse } from '#simulator/trace/facts/quorum-count.ts';
+import { SessionOpening } from '#simulator/trace/facts/session-opening.ts';
+import type { Downtime } from '#simulator/trace/log/fault-history.ts';
+import type { Held, StoryEvent } from '#simulator/trace/log/story-events.ts';
+import { isRequestMessage } from '#simulator/trace/projections/exchanges.ts';
+import { MESSAGE_NAMES } from '#simulator/trace/text/message-names.ts';
+import { OUTCOME_WORDS } from '#simulator/trace/text/outcome-words.ts';
+import type { FactView, RequestView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../format/numbers';
 import { quorumName, verdictOf } from '../../selectors/request-summary';
 import { type Arrow, clientLane, type Item, isOutage, type Moment, type Note, type Span, type Tone } from './sequence';

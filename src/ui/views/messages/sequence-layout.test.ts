@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { pick, randomStream } from '../../../base/random';
-import { create } from '../../../lab/node-lab';
-import { StoryEvents } from '../../../trace/log/story-events';
+import { pick, randomStream } from '#base/random.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { StoryEvents } from '#simulator/trace/log/story-events.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { describeItem } from './sequence';
 import { layOutSequence } from './sequence-layout';

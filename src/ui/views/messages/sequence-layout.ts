@@ -1,7 +1,7 @@
 // Positions a sequence diagram. Time runs down; it is spaced by order, one row per message, or by lab time. In both,
 // a quiet period is folded into one row. Lengths are in px at the default font size.
 
-import { countOf } from '../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { durationText } from '../../format/numbers';
 import { type Box, labelPlacer } from '../picture/geometry/label-placement';
 import { estimateWidth } from '../picture/geometry/text-fit';

@@ -1,9 +1,9 @@
 // Chooses what a sequence diagram shows, either the recent story or one request, and the lanes that this needs.
 
-import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
-import { sidesOf } from '../../../trace/facts/partition';
-import type { StoryEvent } from '../../../trace/log/story-events';
-import type { FactView, RequestView } from '../../../trace/views/views';
+import { type NodeId, nodeId, type RequestId } from '#base/ids.ts';
+import { sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { StoryEvent } from '#simulator/trace/log/story-events.ts';
+import type { FactView, RequestView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../format/numbers';
 import { type Item, isOutage, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
 import { type Cited, itemsOf } from './sequence-items';

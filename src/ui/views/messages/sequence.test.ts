@@ -1,8 +1,8 @@
 // Checks the content and layout of sequence diagrams against real clusters.
 import { describe, expect, it } from 'vitest';
-import type { ObservableLab, OperationResult } from '../../../lab/api/lab-api';
-import { create } from '../../../lab/node-lab';
-import { MAX_EVENTS_READ, MAX_STORY_EVENTS, type StoryEvent, StoryEvents } from '../../../trace/log/story-events';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { MAX_EVENTS_READ, MAX_STORY_EVENTS, type StoryEvent, StoryEvents } from '#simulator/trace/log/story-events.ts';
 import { describeItem, type Sequence } from './sequence';
 import { type LayoutOptions, layOutSequence } from './sequence-layout';
 import { MAX_REQUESTS, requestSequence, storySequence } from './sequence-scope';

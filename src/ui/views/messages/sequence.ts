@@ -1,8 +1,8 @@
 // The contents of a sequence diagram: a lane for each client and node, and the messages and notes between them.
 
-import type { LabTime, MessageId, RequestId } from '../../../base/ids';
-import type { DiagramPart } from '../../../course/parts';
-import type { ValueSummary } from '../../../trace/events/event';
+import type { LabTime, MessageId, RequestId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
 
 /** `request` is drawn in the accent colour, `ok` green, `warn` amber and `bad` red. */
 export type Tone = 'request' | 'ok' | 'warn' | 'bad' | 'plain';

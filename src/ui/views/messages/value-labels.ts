@@ -1,11 +1,11 @@
 // Quotes values in the labels of a sequence diagram.
 
-import { getOrInsert } from '../../../base/collections';
-import { versionId } from '../../../trace/events/causality';
-import type { Dot, SiblingSummary, ValueSummary } from '../../../trace/events/event';
-import { shortKey } from '../../../trace/text/short-value';
-import { listedLabel } from '../../../trace/text/version-names';
-import type { FactView, VersionNode } from '../../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import type { Dot, SiblingSummary, ValueSummary } from '#simulator/trace/events/event.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { listedLabel } from '#simulator/trace/text/version-names.ts';
+import type { FactView, VersionNode } from '#simulator/trace/views/views.ts';
 import { versionColourIndex } from '../../format/version-colours';
 import { type QuotedValue, quoteOf } from './sequence';
 

@@ -1,6 +1,6 @@
 // The SVG layer beneath the cards: the hash ring, the groups' panels and the links. Re-renders when the view updates.
 
-import type { NodeId } from '../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useUiStore } from '../../state/ui-store';
 import { RingBand } from './band/ring-band';

@@ -1,8 +1,8 @@
 // The layers of the main picture, and the gestures on them.
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { omitUndefined } from '../../../base/collections';
-import type { NodeId } from '../../../base/ids';
+import { omitUndefined } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useActions, useQuietView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';

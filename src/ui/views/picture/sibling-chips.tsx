@@ -1,8 +1,8 @@
 // The values that one place holds for a key, as chips. A click shows the whole values.
 
-import { versionId } from '../../../trace/events/causality';
-import type { SiblingSummary } from '../../../trace/events/event';
-import { versionLabel } from '../../../trace/text/version-label';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import type { SiblingSummary } from '#simulator/trace/events/event.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';

@@ -1,7 +1,7 @@
 // Describes what a version changed, relative to the versions that it replaced.
-import type { ValueSummary } from '../../../trace/events/event';
-import type { Values } from '../../../trace/text/value-label';
-import { partsOfJson } from '../../../trace/text/value-parts';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
+import type { Values } from '#simulator/trace/text/value-label.ts';
+import { partsOfJson } from '#simulator/trace/text/value-parts.ts';
 
 /** Lists the items and fields of a JSON array or object that differ from all its parents: `+ cup`, `qty: 3`, `− ink`. */
 export function describeValueChanges(value: ValueSummary, parents: readonly ValueSummary[]): readonly string[] {

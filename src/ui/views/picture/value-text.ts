@@ -1,8 +1,8 @@
 // What a picture writes for a version on one line: its whole value if there is room, or else its one label.
-import type { SiblingSummary } from '../../../trace/events/event';
-import { type Values, wholeLabel } from '../../../trace/text/value-label';
-import { versionLabel } from '../../../trace/text/version-label';
-import type { KeyView } from '../../../trace/views/views';
+import type { SiblingSummary } from '#simulator/trace/events/event.ts';
+import { type Values, wholeLabel } from '#simulator/trace/text/value-label.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { KeyView } from '#simulator/trace/views/views.ts';
 import { estimateWidth } from './picture-layout';
 
 /** A longer line is hard to take in, however much room it has. */

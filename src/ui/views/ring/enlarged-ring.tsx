@@ -1,8 +1,8 @@
 // The enlarged hash ring: the figure's ring beside the network, with the stored keys as dots that can be chosen.
 import { useMemo } from 'react';
-import { isFillKey } from '../../../trace/story/sample-writes';
-import { shortKey } from '../../../trace/text/short-value';
-import { isGeneratedKey } from '../../../trace/views/load-views';
+import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { isGeneratedKey } from '#simulator/trace/views/load-views.ts';
 import { useScreen } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';

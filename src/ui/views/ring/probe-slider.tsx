@@ -1,5 +1,5 @@
 // The keyboard's way along the hash ring: each arrow key moves the probe to the next range.
-import { joinWithAnd } from '../../../base/text/format-list';
+import { joinWithAnd } from '#base/text/format-list.ts';
 import { endProbe, useProbe } from '../common/pointed-node';
 import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 import { type PlacementModel, startProbe } from './use-placement';

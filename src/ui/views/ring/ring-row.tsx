@@ -1,6 +1,6 @@
 // The row of the hash ring: which nodes store the key.
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
 import { RowContent } from '../common/row-content';
 import { arcPath } from '../picture/geometry/band-path';
 import { pointAtAngle } from '../picture/geometry/ring-geometry';

@@ -1,14 +1,14 @@
 // The model of the hash ring's row and figure: where the Overview's key belongs, without what a lesson hides.
 import { useContext, useMemo } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { type Ring, ringOf } from '../../../lab/settings/ring-queries';
-import type { Settings } from '../../../trace/events/event';
-import { isCutEitherWay, isDown } from '../../../trace/facts/faults';
-import { fallbacksOf } from '../../../trace/facts/home-replicas';
-import { shortKey } from '../../../trace/text/short-value';
-import type { ClusterView, RequestView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { type Ring, ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { isCutEitherWay, isDown } from '#simulator/trace/facts/faults.ts';
+import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { OnSlide, useHiddenParts, useScreen, useShows } from '../../session/use-screen';
 import { useProbe } from '../common/pointed-node';

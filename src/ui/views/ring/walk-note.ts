@@ -1,5 +1,5 @@
 // The note that says how to read the hash ring.
-import { countOf } from '../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { nodeListText } from '../../format/numbers';
 import { useProbe } from '../common/pointed-node';
 import type { PlacementModel } from './use-placement';

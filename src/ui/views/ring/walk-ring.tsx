@@ -1,8 +1,8 @@
 // Draws the whole hash ring, for the Overview's figure and the enlarged ring. It shows the walk from the selected key, or
 // from the place that the user points at. Pointing at a bead marks its node's tokens and ranges.
 import { type MouseEvent, useEffect, useMemo, useState } from 'react';
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
 import { useUiStore } from '../../state/ui-store';
 import type { FigureRoom } from '../common/figure-frame';
 import { endProbe, type Probe, usePointedNode, useProbe } from '../common/pointed-node';

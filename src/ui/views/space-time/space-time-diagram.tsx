@@ -1,7 +1,7 @@
 // A space-time diagram, virtualised to handle thousands of rows.
 import { useEffect, useState } from 'react';
-import { truncateMiddle } from '../../../base/text/truncate';
-import type { SpaceTime } from '../../../interop/histories/space-time';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { SpaceTime } from '#simulator/interop/histories/space-time.ts';
 import { useSize } from '../../browser/use-size';
 
 const ROW = 22;

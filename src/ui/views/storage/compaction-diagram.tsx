@@ -2,13 +2,13 @@
 
 import { sum } from 'd3';
 import { useContext, useLayoutEffect } from 'react';
-import type { DiagramPart } from '../../../course/parts';
-import { isClientTombstone } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { entriesText, isClientRecord } from '../../../trace/headlines/storage-headline';
-import { shortKey } from '../../../trace/text/short-value';
-import { versionLabel } from '../../../trace/text/version-label';
-import type { StorageContents, TableView } from '../../../trace/views/views';
+import type { DiagramPart } from '#course/parts.ts';
+import { isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { entriesText, isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { StorageContents, TableView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';

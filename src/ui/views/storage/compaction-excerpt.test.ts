@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
-import { create } from '../../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { excerptOf } from './compaction-excerpt';
 import { layOutCompaction } from './compaction-layout';

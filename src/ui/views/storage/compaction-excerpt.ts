@@ -1,9 +1,9 @@
 // Chooses the few keys with which the Storage view plays a compaction, from the real entries of its inputs and outputs.
-import { groupBy } from '../../../base/collections';
-import type { LabTime } from '../../../base/ids';
-import type { Entry } from '../../../trace/headlines/read-steps';
-import { isClientRecord } from '../../../trace/headlines/storage-headline';
-import type { StorageContents, TableView } from '../../../trace/views/views';
+import { groupBy } from '#base/collections.ts';
+import type { LabTime } from '#base/ids.ts';
+import type { Entry } from '#simulator/trace/headlines/read-steps.ts';
+import { isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
+import type { StorageContents, TableView } from '#simulator/trace/views/views.ts';
 
 export interface Compaction {
   readonly inputs: readonly TableView[];

@@ -1,12 +1,12 @@
 // Supplies the entries of a compaction, for its captions and its picture. The trace has only counts, and the compaction
 // deletes its inputs, so they are read from a replay of the run.
-import { getOrInsert } from '../../../base/collections';
-import { addTime, type LabTime, type NodeId } from '../../../base/ids';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { PastInspector } from '../../../lab/inspection/past-inspector';
-import type { TraceLog } from '../../../trace/log/trace-log';
-import { setBounded } from '../../../trace/views/bounded';
-import type { StorageContents, StorageView, TableView } from '../../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import { addTime, type LabTime, type NodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { setBounded } from '#simulator/trace/views/bounded.ts';
+import type { StorageContents, StorageView, TableView } from '#simulator/trace/views/views.ts';
 import { isLoaded } from '../../selectors/subject';
 import { type Compaction, excerptOf, type MergedKey } from './compaction-excerpt';
 

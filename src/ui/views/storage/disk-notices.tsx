@@ -1,7 +1,7 @@
 // Explains a full, failed, corrupt or replaced disk and its effect on the node.
-import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { ClusterView, StorageView } from '../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { ClusterView, StorageView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';

@@ -1,10 +1,10 @@
 // Paints a log, memtable or SSTable, with what the displayed operation did there.
 
 import { useContext } from 'react';
-import type { DiagramPart } from '../../../course/parts';
-import { isClientTombstone, type ReadStep } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { entriesText, type StorageHeadline } from '../../../trace/headlines/storage-headline';
+import type { DiagramPart } from '#course/parts.ts';
+import { isClientTombstone, type ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { entriesText, type StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import { inBox } from '../picture/picture';
 import { moving } from '../picture/picture-motion';
 import { SiblingChips } from '../picture/sibling-chips';

@@ -1,12 +1,12 @@
 // Describes the engine in text: its last read, flush and compaction, its amplification, and all SSTables.
 
-import type { LabTime } from '../../../base/ids';
-import { spaceAmplification } from '../../../base/space-amplification';
-import { countOf } from '../../../base/text/count-of';
-import { type TracedRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
-import { rangeText, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { readLocationText } from '../../../trace/headlines/storage-headline';
-import type { StorageView } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import { spaceAmplification } from '#base/space-amplification.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { type TracedRead, tracedReadToSteps } from '#simulator/trace/headlines/read-steps.ts';
+import { rangeText, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { readLocationText } from '#simulator/trace/headlines/storage-headline.ts';
+import type { StorageView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { TableHead } from '../../components/table-head';

@@ -1,9 +1,9 @@
 // Paints one engine: its two zones, their cards, and the arrows of the operation that the headline names.
 
 import { useContext, useLayoutEffect, useMemo } from 'react';
-import { groupBy } from '../../../base/collections';
-import type { LabTime } from '../../../base/ids';
-import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
+import { groupBy } from '#base/collections.ts';
+import type { LabTime } from '#base/ids.ts';
+import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';

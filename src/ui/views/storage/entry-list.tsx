@@ -1,13 +1,13 @@
 // Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
 
 import { createContext, useContext, useState } from 'react';
-import type { SiblingSummary } from '../../../trace/events/event';
-import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { shortKey } from '../../../trace/text/short-value';
-import type { Values } from '../../../trace/text/value-label';
-import { listedLabel } from '../../../trace/text/version-names';
-import type { Unlisted } from '../../../trace/views/views';
+import type { SiblingSummary } from '#simulator/trace/events/event.ts';
+import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { Values } from '#simulator/trace/text/value-label.ts';
+import { listedLabel } from '#simulator/trace/text/version-names.ts';
+import type { Unlisted } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';

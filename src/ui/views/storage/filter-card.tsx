@@ -1,7 +1,7 @@
 // Paints an SSTable's Bloom filter, which the engine keeps in memory, with its answer to the displayed read.
 
-import type { ReadStep } from '../../../trace/headlines/read-steps';
-import type { TableSearch } from '../../../trace/views/views';
+import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import type { TableSearch } from '#simulator/trace/views/views.ts';
 import { inBox } from '../picture/picture';
 import { moving } from '../picture/picture-motion';
 import { FRAME, LINE } from './engine-card';

@@ -1,8 +1,8 @@
 // @module-tag long
 import { assert, expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { create } from '../../../lab/node-lab';
-import { tracedReadToSteps } from '../../../trace/headlines/read-steps';
+import { nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { tracedReadToSteps } from '#simulator/trace/headlines/read-steps.ts';
 import { writeUntil } from '../../actions/sample-data';
 import { findFilteredKey } from './keys-to-read';
 import { withoutHiddenParts } from './shown-storage';

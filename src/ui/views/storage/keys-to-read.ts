@@ -1,10 +1,10 @@
 // Chooses the keys whose reads the Storage view offers.
-import type { NodeId } from '../../../base/ids';
-import { LabError } from '../../../base/lab-error';
-import type { ObservableLab } from '../../../lab/api/lab-api';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { simulateRead } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
+import type { NodeId } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { simulateRead } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
 import { entriesOf, type StoragePicture } from './storage-picture';
 
 /** Picks a non-deleted key of a table. It prefers one whose read first asks the Bloom filters of many newer tables. */

@@ -1,10 +1,10 @@
 // Removes the parts that a lesson hides from the storage picture. The cards and their spoken texts use the result. The
 // layout leaves out the cards that the picture always has, such as the log.
-import type { DiagramPart } from '../../../course/parts';
-import type { Entry, FollowedRead } from '../../../trace/headlines/read-steps';
-import { isClientTombstone } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
-import { isClientRecord } from '../../../trace/headlines/storage-headline';
+import type { DiagramPart } from '#course/parts.ts';
+import type { Entry, FollowedRead } from '#simulator/trace/headlines/read-steps.ts';
+import { isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
+import { isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
 import { type Card, keyAxis, type StoragePicture, type TableCard } from './storage-picture';
 
 type Shows = (part: DiagramPart) => boolean;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
-import { pick, type RandomStream, randomStream } from '../../../base/random';
-import type { DiagramPart } from '../../../course/parts';
-import type { ReadStep } from '../../../trace/headlines/read-steps';
-import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
+import { nodeId } from '#base/ids.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutEngine } from './storage-layout';
 import type { Card, StoragePicture, TableCard } from './storage-picture';

@@ -1,8 +1,8 @@
 // Lays out one engine: memory above disk, a row of SSTables for each level, and the arrows of one operation.
 
-import type { DiagramPart } from '../../../course/parts';
-import type { ReadStep } from '../../../trace/headlines/read-steps';
-import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
+import type { DiagramPart } from '#course/parts.ts';
+import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Size } from '../../browser/use-size';
 import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
 import { clamp, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';

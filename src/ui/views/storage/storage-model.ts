@@ -1,12 +1,12 @@
 // The model of the Storage view: one node's engine, from the trace and an inspection, and its headline.
 
-import type { LabTime, NodeId } from '../../../base/ids';
-import type { DiagramPart } from '../../../course/parts';
-import type { TracedRead } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
-import { type StorageHeadline, storageHeadline } from '../../../trace/headlines/storage-headline';
-import type { Beat } from '../../../trace/story/beat';
-import type { StorageContents, StorageView } from '../../../trace/views/views';
+import type { LabTime, NodeId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { TracedRead } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
+import { type StorageHeadline, storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { StorageContents, StorageView } from '#simulator/trace/views/views.ts';
 import { currentClientRead } from '../../selectors/subject';
 import type { Moment } from '../common/moment';
 import type { CompactionLoader } from './compaction-loader';

@@ -1,9 +1,9 @@
 import { unzipSync } from 'fflate';
 import { assert, describe, expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../../base/ids';
-import { randomStream } from '../../../base/random';
-import { create } from '../../../lab/node-lab';
-import { storageHeadline, storageHeadlineText } from '../../../trace/headlines/storage-headline';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { randomStream } from '#base/random.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { storageHeadline, storageHeadlineText } from '#simulator/trace/headlines/storage-headline.ts';
 import { currentClientRead, storageNode } from '../../selectors/subject';
 import { withoutHiddenParts } from './shown-storage';
 import { buildStoragePicture, type Card, entriesOf, type StoragePicture } from './storage-picture';

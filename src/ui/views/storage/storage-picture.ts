@@ -1,7 +1,12 @@
 // What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from inspecting
 // the node's engine. Until that result is available, the cards show only totals from the trace.
 
-import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
+import {
+  type Entry,
+  type FollowedRead,
+  simulateRead,
+  tracedReadToSteps,
+} from '#simulator/trace/headlines/read-steps.ts';
 import type {
   Listing,
   RecordSummary,
@@ -9,7 +14,7 @@ import type {
   StorageView,
   TableView,
   Unlisted,
-} from '../../../trace/views/views';
+} from '#simulator/trace/views/views.ts';
 import { bytesText } from '../../format/numbers';
 
 export interface Card {

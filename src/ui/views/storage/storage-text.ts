@@ -1,11 +1,11 @@
 // The Storage view's explanations: of its headline, and of each step of a read.
 
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
-import type { ReadStep } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord, rangeText } from '../../../trace/headlines/record-text';
-import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
-import { shortKey } from '../../../trace/text/short-value';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import { clientKeyOfRecord, rangeText } from '#simulator/trace/headlines/record-text.ts';
+import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { type EngineLayout, filterOf, type PlacedCard } from './storage-layout';
 import { entriesOf, type StoragePicture, type TableCard } from './storage-picture';
 

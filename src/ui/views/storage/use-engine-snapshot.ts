@@ -2,7 +2,7 @@
 // stays on screen until the next is complete, so everything shown is for the same time, node and key.
 
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
-import type { DiagramPart } from '../../../course/parts';
+import type { DiagramPart } from '#course/parts.ts';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
 import { MainDiagram } from '../../session/use-screen';

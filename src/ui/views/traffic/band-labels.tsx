@@ -1,8 +1,8 @@
 // The name and counts of each period, above its band. Pressing one selects the period.
 
-import type { LabTime } from '../../../base/ids';
-import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
-import type { TrafficCounts } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import { hasManySiblings, offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficCounts } from '#simulator/trace/views/views.ts';
 import { useShows } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
 import { estimateWidth } from '../picture/geometry/text-fit';

@@ -1,5 +1,5 @@
 // How busy each node was in the last second, in a cluster with a service rate (rule 47).
-import type { NodeView } from '../../../trace/views/views';
+import type { NodeView } from '#simulator/trace/views/views.ts';
 
 /** A larger cluster lists only its busiest nodes. */
 const MAX_LISTED = 12;

@@ -1,11 +1,11 @@
 // Draws the traffic plot on a canvas.
 
 import { curveStepAfter, group, line } from 'd3';
-import { quantileUs } from '../../../base/latency-histogram';
-import { isLoadRequest } from '../../../base/load-request-ids';
-import { instantText } from '../../../trace/text/units';
-import { kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
-import type { TrafficSlice } from '../../../trace/views/views';
+import { quantileUs } from '#base/latency-histogram.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { instantText } from '#simulator/trace/text/units.ts';
+import { kindOfMark, offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficSlice } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../format/numbers';
 import type { ResolvedTheme } from '../common/use-theme';
 import { drawMark, MARK_KINDS, markColour } from './mark-styles';

@@ -1,11 +1,11 @@
 // How the selected request ended, with buttons that explain it and replay it on the ring.
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
-import { obstacleText } from '../../../trace/story/anomaly-text';
-import { beatsOfRequest } from '../../../trace/story/single-request';
-import type { TrafficMark } from '../../../trace/views/views';
-import { whyRequest } from '../../../trace/why/why';
-import { answerText } from '../../../trace/why/why-text';
+import { obstacleText } from '#simulator/trace/story/anomaly-text.ts';
+import { beatsOfRequest } from '#simulator/trace/story/single-request.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
+import { whyRequest } from '#simulator/trace/why/why.ts';
+import { answerText } from '#simulator/trace/why/why-text.ts';
 import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
 import { useViewControls } from '../../context/view-controls';

@@ -1,6 +1,6 @@
 // The key to the plot's marks, drawn by the same code.
 import { memo } from 'react';
-import type { MarkKind } from '../../../trace/views/views';
+import type { MarkKind } from '#simulator/trace/views/views.ts';
 import { MARK_NAMES } from '../../format/traffic-marks';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { useTheme } from '../common/use-theme';

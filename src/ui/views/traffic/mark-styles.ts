@@ -1,5 +1,5 @@
 // How each outcome is drawn. Shapes differ as well as colours.
-import type { MarkKind } from '../../../trace/views/views';
+import type { MarkKind } from '#simulator/trace/views/views.ts';
 import type { ResolvedTheme } from '../common/use-theme';
 
 /** In drawing order, so that the worst outcomes are on top. */

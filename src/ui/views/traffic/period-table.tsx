@@ -1,6 +1,6 @@
 // The plot's figures as a table, for screen readers.
-import { latencyText } from '../../../trace/story/statements/traffic-text';
-import { labTimeText } from '../../../trace/text/units';
+import { latencyText } from '#simulator/trace/story/statements/traffic-text.ts';
+import { labTimeText } from '#simulator/trace/text/units.ts';
 import { spokenLabel } from './band-labels';
 import type { Band, PlotData } from './plot-scene';
 

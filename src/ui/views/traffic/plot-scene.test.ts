@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
 
 it('a finished run fills the axis, and a wipe is shaded only until the replicas agree', { tags: 'long' }, async () => {

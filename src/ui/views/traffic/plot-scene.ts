@@ -1,11 +1,11 @@
 // Lays out the traffic plot: its scales, a band for each period, and marks or aggregates for the requests.
 import { least, max, type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3';
-import { quantileUs } from '../../../base/latency-histogram';
-import { namePeriod, type PeriodName, type TrafficFacts } from '../../../trace/story/statements/traffic-text';
-import { isUnserved, kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
-import { hasFault } from '../../../trace/traffic/periods';
-import { mergeSlices, sliceWidthFor } from '../../../trace/traffic/slices';
-import type { Backlog, TrafficMark, TrafficPeriod, TrafficSlice, TrafficView } from '../../../trace/views/views';
+import { quantileUs } from '#base/latency-histogram.ts';
+import { namePeriod, type PeriodName, type TrafficFacts } from '#simulator/trace/story/statements/traffic-text.ts';
+import { isUnserved, kindOfMark, offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import { hasFault } from '#simulator/trace/traffic/periods.ts';
+import { mergeSlices, sliceWidthFor } from '#simulator/trace/traffic/slices.ts';
+import type { Backlog, TrafficMark, TrafficPeriod, TrafficSlice, TrafficView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 
 type Scale = ScaleContinuousNumeric<number, number>;

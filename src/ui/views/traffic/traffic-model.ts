@@ -1,7 +1,7 @@
 // The model of the Traffic view: what it plots, and the plotted period that its headline describes.
 
-import type { LabTime, RequestId } from '../../../base/ids';
-import { hintsWaiting } from '../../../trace/projections/traffic';
+import type { LabTime, RequestId } from '#base/ids.ts';
+import { hintsWaiting } from '#simulator/trace/projections/traffic.ts';
 import {
   bottleneckText,
   breakdownText,
@@ -10,9 +10,9 @@ import {
   mainFact,
   slowdownText,
   type TrafficFacts,
-} from '../../../trace/story/statements/traffic-text';
-import { addCounts, offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
-import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
+} from '#simulator/trace/story/statements/traffic-text.ts';
+import { addCounts, offeredIn, trafficOfDatacenter } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficMark, TrafficPeriod } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../common/moment';
 import { type PlotData, plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
 

@@ -1,8 +1,8 @@
 // The traffic plot: each request at its time and latency, and below it the backlog of repairs. It needs no lab.
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
-import type { LabTime } from '../../../base/ids';
-import { kindOfMark } from '../../../trace/traffic/outcomes';
-import type { TrafficMark } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import { kindOfMark } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { Announced } from '../../announcer/announced';
 import { useSize } from '../../browser/use-size';
 import { beginDrawing, drawAndRecord } from '../common/canvas';

@@ -1,9 +1,9 @@
 // The Traffic view: what clients saw while the cluster was being broken and repaired.
 
 import { useContext, useEffect, useMemo, useState } from 'react';
-import type { LabTime } from '../../../base/ids';
-import { CLOSED_LOOP_NOTE } from '../../../trace/projections/load-metrics';
-import type { TrafficMark } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import { CLOSED_LOOP_NOTE } from '#simulator/trace/projections/load-metrics.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
 import { useViewControls } from '../../context/view-controls';

@@ -1,5 +1,5 @@
 // A version's vector clock as a row of cells, which line up with those of the other boxes in its graph.
-import { counterOf, versionId } from '../../../trace/events/causality';
+import { counterOf, versionId } from '#simulator/trace/events/causality.ts';
 import { vectorClockText } from '../../format/values';
 import { FONT } from '../picture/picture-layout';
 import type { ClockColumns } from './graph-layout';

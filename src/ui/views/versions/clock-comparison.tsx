@@ -1,5 +1,5 @@
 // Compares the clocks of two versions entry by entry and names their relation.
-import type { VersionNode } from '../../../trace/views/views';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { useUiStore } from '../../state/ui-store';

@@ -1,9 +1,9 @@
 // Chooses and shortens the fields that the boxes of a key's versions list. All boxes list the same fields.
-import { truncateEnd, truncateMiddle } from '../../../base/text/truncate';
-import type { ValueSummary } from '../../../trace/events/event';
-import { fieldsOf, isFieldChanged } from '../../../trace/facts/value-fields';
-import { valueLabel } from '../../../trace/text/value-label';
-import type { VersionNode } from '../../../trace/views/views';
+import { truncateEnd, truncateMiddle } from '#base/text/truncate.ts';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
+import { fieldsOf, isFieldChanged } from '#simulator/trace/facts/value-fields.ts';
+import { valueLabel } from '#simulator/trace/text/value-label.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { estimateWidth, fitText } from '../picture/picture-layout';
 import type { FollowedKey } from './versions-model';
 

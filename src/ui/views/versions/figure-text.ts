@@ -1,9 +1,9 @@
 // The finding of the Versions row, and the note below the Versions figure.
-import { assertUnreachable } from '../../../base/assert';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { discardText, type VersionsHeadline } from '../../../trace/headlines/versions-headline';
-import { type VersionsNote, versionsNote } from '../../../trace/headlines/versions-note';
-import type { VersionNode } from '../../../trace/views/views';
+import { assertUnreachable } from '#base/assert.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { discardText, type VersionsHeadline } from '#simulator/trace/headlines/versions-headline.ts';
+import { type VersionsNote, versionsNote } from '#simulator/trace/headlines/versions-note.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { findMergeNote } from '../../selectors/key-notes';
 import type { KeyModel } from './key-model';
 import type { Comparison } from './relation';

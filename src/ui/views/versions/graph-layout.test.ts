@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { pick, randomStream } from '../../../base/random';
-import { create } from '../../../lab/node-lab';
-import { keyStateOf } from '../../../trace/facts/replicas';
+import { pick, randomStream } from '#base/random.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutVersions } from './graph-layout';
 

@@ -2,7 +2,7 @@
 // The Overview's figure has the compact form, which never scrolls.
 
 import { sum } from 'd3';
-import type { VersionNode } from '../../../trace/views/views';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { type Box, centreOf } from '../picture/geometry/label-placement';
 import { clamp, type Point } from '../picture/geometry/ring-geometry';

@@ -1,13 +1,13 @@
 // The Versions view's headline, with the line below it that gives its cause.
-import { groupBy } from '../../../base/collections';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { covers } from '../../../trace/events/causality';
+import { groupBy } from '#base/collections.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { covers } from '#simulator/trace/events/causality.ts';
 import {
   type VersionsHeadline,
   versionsHeadline,
   versionsHeadlineText,
-} from '../../../trace/headlines/versions-headline';
-import type { VersionNode } from '../../../trace/views/views';
+} from '#simulator/trace/headlines/versions-headline.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { mostSiblingsHeld } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';

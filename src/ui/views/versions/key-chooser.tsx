@@ -2,8 +2,8 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { keyStateOf } from '../../../trace/facts/replicas';
-import { shortKey } from '../../../trace/text/short-value';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { Input } from '../../components/fields';
 import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';

@@ -2,17 +2,17 @@
 // something that concerns the key has changed.
 
 import { shallow } from 'zustand/shallow';
-import type { LabTime, NodeId, RequestId } from '../../../base/ids';
-import type { NodeRecords } from '../../../lab/inspection/queries';
-import { withStoredRecords } from '../../../lab/inspection/stored-versions';
-import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { versionId } from '../../../trace/events/causality';
-import type { RingChange, Settings } from '../../../trace/events/event';
-import { type KeyState, keyStateOf } from '../../../trace/facts/replicas';
-import { KeyFates, type WriteFate } from '../../../trace/facts/write-fate';
-import { anomalyOf } from '../../../trace/story/anomaly-text';
-import { byLabel } from '../../../trace/story/fate-text';
-import type { ClusterView, KeyView, RequestView, VersionNode } from '../../../trace/views/views';
+import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
+import type { NodeRecords } from '#simulator/lab/inspection/queries.ts';
+import { withStoredRecords } from '#simulator/lab/inspection/stored-versions.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import type { RingChange, Settings } from '#simulator/trace/events/event.ts';
+import { type KeyState, keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { KeyFates, type WriteFate } from '#simulator/trace/facts/write-fate.ts';
+import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import { byLabel } from '#simulator/trace/story/fate-text.ts';
+import type { ClusterView, KeyView, RequestView, VersionNode } from '#simulator/trace/views/views.ts';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import type { Moment } from '../common/moment';
 import { statusOfFate, type VersionStatus } from './version-status';

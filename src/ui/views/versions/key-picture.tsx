@@ -1,12 +1,12 @@
 // Arranges the Versions view: the graph and, with Details, a row for each replica below it and a column of explanations.
 
 import { useMemo, useState } from 'react';
-import type { LabTime } from '../../../base/ids';
-import { truncateEnd } from '../../../base/text/truncate';
-import type { DiagramPart } from '../../../course/parts';
-import type { KeyNote, KeyView, VersionNode } from '../../../trace/views/views';
-import { whyKey, whyRequest } from '../../../trace/why/why';
-import { answerText } from '../../../trace/why/why-text';
+import type { LabTime } from '#base/ids.ts';
+import { truncateEnd } from '#base/text/truncate.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { KeyNote, KeyView, VersionNode } from '#simulator/trace/views/views.ts';
+import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
+import { answerText } from '#simulator/trace/why/why-text.ts';
 import type { Size } from '../../browser/use-size';
 import { WholeValue } from '../../components/whole-value';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';

@@ -1,5 +1,5 @@
 // The line of a compact box that orders its version among the others: its vector clock, or its timestamp.
-import { counterOf, versionId } from '../../../trace/events/causality';
+import { counterOf, versionId } from '#simulator/trace/events/causality.ts';
 import { units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import type { ShownClock } from './version-text';

@@ -1,5 +1,5 @@
 // Shows a key's preference list and its first fallback nodes.
-import { ringOf } from '../../../lab/settings/ring-queries';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';

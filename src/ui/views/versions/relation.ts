@@ -1,12 +1,12 @@
 // Compares two versions' clocks entry by entry, and explains what decides their order: the clocks, their dots, clock
 // truncation, timestamps (last-write-wins) or, in `cp` mode, version counters.
-import { joinWithAnd } from '../../../base/text/format-list';
-import { counterOf, covers } from '../../../trace/events/causality';
-import { hasOverwritten } from '../../../trace/facts/overwrite';
-import { outranks } from '../../../trace/facts/replicas';
-import { latestWriteLostTo } from '../../../trace/headlines/versions-headline';
-import { findFalseSiblings } from '../../../trace/projections/version-graph';
-import type { KeyView, VersionNode } from '../../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { counterOf, covers } from '#simulator/trace/events/causality.ts';
+import { hasOverwritten } from '#simulator/trace/facts/overwrite.ts';
+import { outranks } from '#simulator/trace/facts/replicas.ts';
+import { latestWriteLostTo } from '#simulator/trace/headlines/versions-headline.ts';
+import { findFalseSiblings } from '#simulator/trace/projections/version-graph.ts';
+import type { KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { compareCpVersions, isWrittenLater } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';

@@ -1,7 +1,7 @@
 // Removes the parts that a lesson hides from a key's model. The graph, the figure and their spoken texts use the result.
-import type { DiagramPart } from '../../../course/parts';
-import { type ItemChanges, itemChangesOf } from '../../../trace/facts/item-changes';
-import type { KeyNote, VersionNode } from '../../../trace/views/views';
+import type { DiagramPart } from '#course/parts.ts';
+import { type ItemChanges, itemChangesOf } from '#simulator/trace/facts/item-changes.ts';
+import type { KeyNote, VersionNode } from '#simulator/trace/views/views.ts';
 import { findMergeNote } from '../../selectors/key-notes';
 import { changedFieldsOf, parentsOf } from './field-lines';
 import { partsOfVersion, type VersionStatus } from './version-status';

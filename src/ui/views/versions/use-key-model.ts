@@ -1,8 +1,8 @@
 // Keeps the Versions view's model up to date, and reads the key's records from the nodes if it needs them.
 
 import { useRef } from 'react';
-import { findWholeValue } from '../../../lab/inspection/whole-values';
-import type { VersionNode } from '../../../trace/views/views';
+import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useKeyRecords } from '../../context/use-key-records';
 import { useHiddenParts } from '../../session/use-screen';

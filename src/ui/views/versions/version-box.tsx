@@ -2,9 +2,9 @@
 // figure has the compact form.
 
 import type { CSSProperties, ReactNode } from 'react';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { ITEM_SEPARATOR, type ItemChanges } from '../../../trace/facts/item-changes';
-import type { VersionNode } from '../../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { ITEM_SEPARATOR, type ItemChanges } from '#simulator/trace/facts/item-changes.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionVariables } from '../../format/version-colours';

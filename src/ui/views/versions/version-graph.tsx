@@ -1,13 +1,13 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
-import { isLoadRequest } from '../../../base/load-request-ids';
-import { countOf } from '../../../base/text/count-of';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { heldVersionIds } from '../../../trace/projections/version-graph';
-import { actorNotes } from '../../../trace/text/shared-text';
-import { type Values, valueLabel } from '../../../trace/text/value-label';
-import type { VersionNode } from '../../../trace/views/views';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { heldVersionIds } from '#simulator/trace/projections/version-graph.ts';
+import { actorNotes } from '#simulator/trace/text/shared-text.ts';
+import { type Values, valueLabel } from '#simulator/trace/text/value-label.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { create } from '../../../lab/node-lab';
-import { keyStateOf } from '../../../trace/facts/replicas';
+import { create } from '#simulator/lab/node-lab.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { layoutGraph, layoutVersionsThatFit, MERGE } from './version-layout';
 import { mergedClock } from './version-text';
 

@@ -1,6 +1,6 @@
 // Places a key's latest versions on a grid, like a commit graph: descendants in later ranks, and concurrent versions on
 // separate tracks. The available space limits the number of versions shown.
-import type { VersionNode } from '../../../trace/views/views';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 
 export interface GraphNode {
   readonly id: string;

@@ -1,7 +1,7 @@
 // The style of a version in the graph (current, sibling, superseded and so on), which follows from its fate.
-import { assertUnreachable } from '../../../base/assert';
-import type { WriteFate } from '../../../trace/facts/write-fate';
-import type { VersionNode } from '../../../trace/views/views';
+import { assertUnreachable } from '#base/assert.ts';
+import type { WriteFate } from '#simulator/trace/facts/write-fate.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 
 export type VersionStatus =
   'current' | 'sibling' | 'false-sibling' | 'superseded' | 'losing' | 'overruled' | 'lost' | 'reaped' | 'unheld';

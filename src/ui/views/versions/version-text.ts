@@ -1,12 +1,12 @@
 // Text for a version's vector clock, value and origin.
 
-import { joinWithAnd } from '../../../base/text/format-list';
-import { versionId } from '../../../trace/events/causality';
-import { byLabel, fateText } from '../../../trace/story/fate-text';
-import { valueLabel } from '../../../trace/text/value-label';
-import { versionLabel } from '../../../trace/text/version-label';
-import { routeText } from '../../../trace/text/version-names';
-import type { KeyView, VersionNode } from '../../../trace/views/views';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { byLabel, fateText } from '#simulator/trace/story/fate-text.ts';
+import { valueLabel } from '#simulator/trace/text/value-label.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import { routeText } from '#simulator/trace/text/version-names.ts';
+import type { KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { versionLabelsText } from '../../selectors/key-summary';

@@ -1,8 +1,8 @@
 // The Overview's figure for Versions: the current versions of the key, below those that they replaced.
-import { truncateMiddle } from '../../../base/text/truncate';
-import { featuredVersions, versionsHeadline } from '../../../trace/headlines/versions-headline';
-import { versionLabel } from '../../../trace/text/version-label';
-import type { VersionNode } from '../../../trace/views/views';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { featuredVersions, versionsHeadline } from '#simulator/trace/headlines/versions-headline.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { hasMisleadingClockOrder } from '../../selectors/key-notes';

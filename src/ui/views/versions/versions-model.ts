@@ -1,11 +1,11 @@
 // The model of the Versions view: a key's versions, and its headline.
 
-import type { LabTime } from '../../../base/ids';
-import type { NodeRecords } from '../../../lab/inspection/queries';
-import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
-import { hasUnreportedKeys, hasUntracedLoad } from '../../../trace/facts/replicas';
-import { KEY } from '../../../trace/headlines/versions-headline';
-import type { ClusterView, VersionNode } from '../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import type { NodeRecords } from '#simulator/lab/inspection/queries.ts';
+import { isPreviewTruncated } from '#simulator/lab/inspection/whole-values.ts';
+import { hasUnreportedKeys, hasUntracedLoad } from '#simulator/trace/facts/replicas.ts';
+import { KEY } from '#simulator/trace/headlines/versions-headline.ts';
+import type { ClusterView, VersionNode } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../common/moment';
 import { keyHeadline } from './headline';
 import { type KeyCache, type KeyModel, keyModelOf } from './key-model';

@@ -1,8 +1,8 @@
 // The Overview's row for Versions: the latest versions of the key as dots, and what the trace says about them.
 import { useMemo, useRef } from 'react';
-import { isLoss } from '../../../trace/facts/write-fate';
-import { featuredVersions, reportsLoss, versionsHeadline } from '../../../trace/headlines/versions-headline';
-import type { VersionNode } from '../../../trace/views/views';
+import { isLoss } from '#simulator/trace/facts/write-fate.ts';
+import { featuredVersions, reportsLoss, versionsHeadline } from '#simulator/trace/headlines/versions-headline.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { useUiStore } from '../../state/ui-store';

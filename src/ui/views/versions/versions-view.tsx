@@ -1,7 +1,7 @@
 // The Versions view: one key's version graph, the comparison of two clocks, and what happened at each replica.
 
-import type { NodeId } from '../../../base/ids';
-import { KEY } from '../../../trace/headlines/versions-headline';
+import type { NodeId } from '#base/ids.ts';
+import { KEY } from '#simulator/trace/headlines/versions-headline.ts';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';

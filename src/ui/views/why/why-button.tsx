@@ -1,6 +1,6 @@
 // The Why? link, which opens the answer for a request on the stage.
 import { createContext } from 'react';
-import type { RequestId } from '../../../base/ids';
+import type { RequestId } from '#base/ids.ts';
 import { useShows } from '../../session/use-screen';
 import { askWhy } from '../../state/ui-store';
 

@@ -1,6 +1,6 @@
 // The evidence in the answer to "why?": the writes, and one row for each replica with its events and its response.
-import type { LabTime } from '../../../base/ids';
-import type { AnswerText, RowText, Sentence } from '../../../trace/why/why-text';
+import type { LabTime } from '#base/ids.ts';
+import type { AnswerText, RowText, Sentence } from '#simulator/trace/why/why-text.ts';
 
 const LOOKS: Readonly<Record<Sentence['tone'], string>> = {
   data: 'rounded-lg border border-accent bg-accent-soft px-[0.5em] py-[0.2em]',

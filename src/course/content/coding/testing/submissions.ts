@@ -1,6 +1,7 @@
 // For each coding exercise: two correct solutions that differ from the reference, and typical mistakes.
-import type { CustomFunctionName } from '../../../../protocol/settings';
-import type { Consequence } from '../../../coding/consequence';
+
+import type { Consequence } from '#course/coding/consequence.ts';
+import type { CustomFunctionName } from '#store/protocol/settings.ts';
 
 /** A typical mistake, made by replacing the text `from` with `to` in the first correct solution. */
 type Mistake = readonly [title: string, from: string, to: string, consequence: Consequence['kind']];

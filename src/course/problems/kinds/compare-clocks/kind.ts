@@ -1,6 +1,6 @@
 // How two vector clocks are ordered, and their merge (rule 13).
-import { pick, type RandomStream } from '../../../../base/random';
-import { type Clock, compareClocks, mergeClocks, type Order } from '../../../../protocol/versions/clock';
+import { pick, type RandomStream } from '#base/random.ts';
+import { type Clock, compareClocks, mergeClocks, type Order } from '#store/protocol/versions/clock.ts';
 import { answerText, clockValues, counterIn, readAnswer, sorted, type Values } from '../../answers';
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { checkNames, namesField } from '../../form-fields';

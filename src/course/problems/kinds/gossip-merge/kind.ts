@@ -1,7 +1,7 @@
 // A membership table after a gossip message, and the nodes that are suspected later (rules 22, 23).
-import { pick, type RandomStream } from '../../../../base/random';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { isNewer, isOverdue } from '../../../../protocol/membership/membership-row';
+import { pick, type RandomStream } from '#base/random.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { isNewer, isOverdue } from '#store/protocol/membership/membership-row.ts';
 import { answerText, clockValues, counterIn, sorted } from '../../answers';
 import { NO_REPAIR, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';

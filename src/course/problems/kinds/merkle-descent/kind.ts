@@ -1,9 +1,9 @@
 // The hashes that anti-entropy compares in two Merkle trees (rules 29, 30).
-import { pick, type RandomStream } from '../../../../base/random';
-import { countOf } from '../../../../base/text/count-of';
-import { formatHash, MerkleTree, replicaDigest, sameHash } from '../../../../protocol/repair/merkle-tree';
-import { valueFrom } from '../../../../protocol/value';
-import { createVersion, EMPTY_SET, type VersionSet } from '../../../../protocol/versions/version-set';
+import { pick, type RandomStream } from '#base/random.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { formatHash, MerkleTree, replicaDigest, sameHash } from '#store/protocol/repair/merkle-tree.ts';
+import { valueFrom } from '#store/protocol/value.ts';
+import { createVersion, EMPTY_SET, type VersionSet } from '#store/protocol/versions/version-set.ts';
 import { KEY_NAMES, NO_REPAIR, SMALL_RANGE, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';
 import { type Choices, defineKind, type Problem } from '../../problem';

@@ -1,8 +1,8 @@
 // Which keys move when a node joins or leaves: with hash mod n, on a ring, and with replicas (rule 5).
-import { nodeId } from '../../../../base/ids';
-import type { RingChange } from '../../../../protocol/ring/configuration';
-import { createRing } from '../../../../protocol/ring/ring';
-import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
+import { nodeId } from '#base/ids.ts';
+import type { RingChange } from '#store/protocol/ring/configuration.ts';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { answerText, pair, sorted } from '../../answers';
 import { CLOCKWISE_RULE, clockwiseFrom, ringConfig, ringFigure } from '../../clusters';
 import { checkNames, KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingNode, wordsOf } from '../../form-fields';

@@ -1,5 +1,5 @@
 // Generates a ring, its keys, and a node that joins or leaves.
-import { pick, type RandomStream } from '../../../../base/random';
+import { pick, type RandomStream } from '#base/random.ts';
 import {
   clockwiseFrom,
   KEY_NAMES,

@@ -1,7 +1,7 @@
 // Which nodes store a key, on a ring with virtual nodes (rules 3, 4).
-import { pick, type RandomStream } from '../../../../base/random';
-import { createRing } from '../../../../protocol/ring/ring';
-import { settingsFrom } from '../../../../protocol/settings';
+import { pick, type RandomStream } from '#base/random.ts';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { sorted, type Values } from '../../answers';
 import {
   CLOCKWISE_RULE,

@@ -1,8 +1,8 @@
 // The least quorum that overlaps a given one, and the failures that each tolerates (rule 20).
-import { type NodeId, nodeId } from '../../../../base/ids';
-import { pick, type RandomStream } from '../../../../base/random';
-import { countOf } from '../../../../base/text/count-of';
-import { countReachable, planTargets } from '../../../../protocol/ring/preference';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { pick, type RandomStream } from '#base/random.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { countReachable, planTargets } from '#store/protocol/ring/preference.ts';
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { N_FIELD } from '../../form-fields';
 import { type Choices, check, defineKind, type FormField, type Part, type Problem } from '../../problem';

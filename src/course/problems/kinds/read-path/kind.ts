@@ -1,14 +1,14 @@
 // Which SSTables a get skips and reads, and its result (rule 35).
-import { textOf, utf8 } from '../../../../base/bytes';
-import { getOrInsert } from '../../../../base/collections';
-import { expectSync } from '../../../../base/maybe-promise';
-import type { RandomStream } from '../../../../base/random';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '../../../../protocol/records';
-import { memoryDisk } from '../../../../storage/disk/memory-disk';
-import { openEngine } from '../../../../storage/engine/engine';
-import { bloomHash, bloomMayContain, buildBloomFilter } from '../../../../storage/sstable/bloom-filter';
-import type { TableProbe } from '../../../../storage/storage-event';
+import { textOf, utf8 } from '#base/bytes.ts';
+import { getOrInsert } from '#base/collections.ts';
+import { expectSync } from '#base/maybe-promise.ts';
+import type { RandomStream } from '#base/random.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '#store/protocol/records.ts';
+import { memoryDisk } from '#store/storage/disk/memory-disk.ts';
+import { openEngine } from '#store/storage/engine/engine.ts';
+import { bloomHash, bloomMayContain, buildBloomFilter } from '#store/storage/sstable/bloom-filter.ts';
+import type { TableProbe } from '#store/storage/storage-event.ts';
 import { sorted, type Values } from '../../answers';
 import { NO_REPAIR, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';

@@ -1,9 +1,9 @@
 // Whether a write succeeds with unreachable replicas, and which fallbacks hold hints (rules 17, 26).
-import { pick, type RandomStream } from '../../../../base/random';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { countReachable, planTargets, type RequestPlan } from '../../../../protocol/ring/preference';
-import { createRing } from '../../../../protocol/ring/ring';
-import { settingsFrom } from '../../../../protocol/settings';
+import { pick, type RandomStream } from '#base/random.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { countReachable, planTargets, type RequestPlan } from '#store/protocol/ring/preference.ts';
+import { createRing } from '#store/protocol/ring/ring.ts';
+import { settingsFrom } from '#store/protocol/settings.ts';
 import { pair, sorted, type Values } from '../../answers';
 import {
   CLOCKWISE_RULE,

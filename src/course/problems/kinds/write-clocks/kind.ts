@@ -1,9 +1,9 @@
 // The clock of each of several writes, and the siblings that survive it (rules 9, 10).
-import { pick, type RandomStream } from '../../../../base/random';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { valueFrom } from '../../../../protocol/value';
-import { type Clock, covers, type Dot, mergeClocks } from '../../../../protocol/versions/clock';
-import { createVersion, EMPTY_SET, type VersionSet } from '../../../../protocol/versions/version-set';
+import { pick, type RandomStream } from '#base/random.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { valueFrom } from '#store/protocol/value.ts';
+import { type Clock, covers, type Dot, mergeClocks } from '#store/protocol/versions/clock.ts';
+import { createVersion, EMPTY_SET, type VersionSet } from '#store/protocol/versions/version-set.ts';
 import { answerText, clockValues, counterIn, sorted, type Values } from '../../answers';
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { checkNames } from '../../form-fields';

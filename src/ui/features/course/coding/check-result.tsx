@@ -1,12 +1,12 @@
 // The result of checking a student's code: details of the failing run, or the solution's explanation.
 
 import { Fragment } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { errorText, valueText } from '../../../../course/coding/call-text';
-import type { CodingExercise } from '../../../../course/coding/coding-exercise';
-import { SEEDS } from '../../../../course/coding/fault-runs';
-import type { CheckedCall, Failure } from '../../../../course/coding/trial';
-import { commandText } from '../../../../lab/runs/command-text';
+import { countOf } from '#base/text/count-of.ts';
+import { errorText, valueText } from '#course/coding/call-text.ts';
+import type { CodingExercise } from '#course/coding/coding-exercise.ts';
+import { SEEDS } from '#course/coding/fault-runs.ts';
+import type { CheckedCall, Failure } from '#course/coding/trial.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { clockText } from '../../../format/numbers';

@@ -2,7 +2,7 @@
 // `back=<fragment>` names an assignment, that assignment's hint policy overrides `hide`.
 
 import type { ReactNode } from 'react';
-import { findCodingExercise } from '../../../../course/content/coding/index';
+import { findCodingExercise } from '#course/content/coding/index.ts';
 import { PageHeader } from '../../../components/page-header';
 import { findEnrolment, useEnrolment, useOwner } from '../../../state/enrolments';
 import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';

@@ -1,11 +1,11 @@
 // A coding exercise: the task and editor on the left; the check result and a run or the examples on the right.
 
 import { type ReactNode, useMemo, useState } from 'react';
-import { STAGE_NAMES, STAGES, type Stage } from '../../../../base/view-names';
-import { codeResultText } from '../../../../course/coding/code-result';
-import { type CodingExercise, starterCode } from '../../../../course/coding/coding-exercise';
-import type { CheckedCall, Failure } from '../../../../course/coding/trial';
-import { chapterOfExercise } from '../../../../course/content/lessons/exercise-path';
+import { STAGE_NAMES, STAGES, type Stage } from '#base/view-names.ts';
+import { codeResultText } from '#course/coding/code-result.ts';
+import { type CodingExercise, starterCode } from '#course/coding/coding-exercise.ts';
+import type { CheckedCall, Failure } from '#course/coding/trial.ts';
+import { chapterOfExercise } from '#course/content/lessons/exercise-path.ts';
 import { Announced } from '../../../announcer/announced';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';

@@ -1,11 +1,11 @@
 // Checks a student's code and opens a run that uses it. Leaving the page cancels the check and closes the run.
 
 import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import type { CheckStage, CodeCheck } from '../../../../course/coding/check';
-import type { CodingExercise } from '../../../../course/coding/coding-exercise';
-import { buildCodingRun } from '../../../../course/coding/fault-runs';
-import { checkCodeInWorker } from '../../../../course/grading/grading-client';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { CheckStage, CodeCheck } from '#course/coding/check.ts';
+import type { CodingExercise } from '#course/coding/coding-exercise.ts';
+import { buildCodingRun } from '#course/coding/fault-runs.ts';
+import { checkCodeInWorker } from '#course/grading/grading-client.ts';
 import { navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';

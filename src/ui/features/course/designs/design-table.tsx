@@ -1,8 +1,8 @@
 // Designs with their figure for each limit: all of a task's in the builder, and a student's tries.
 
-import { metricOf, regionsText } from '../../../../analysis/comparison/limits';
-import type { DesignTry } from '../../../../course/design/design-answer';
-import type { DesignTask } from '../../../../course/design/design-task';
+import type { DesignTry } from '#course/design/design-answer.ts';
+import type { DesignTask } from '#course/design/design-task.ts';
+import { metricOf, regionsText } from '#simulator/analysis/comparison/limits.ts';
 import { ScrollRegion } from '../../../components/scroll-region';
 import { TableHead } from '../../../components/table-head';
 import { LimitMark } from './limit-mark';

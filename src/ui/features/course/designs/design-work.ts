@@ -1,15 +1,10 @@
 // Stores a student's work on a design task in this browser.
 
 import { z } from 'zod';
-import { textDigest } from '../../../../base/sha256';
-import type { Assigned, DesignItem } from '../../../../course/assignments/assignment';
-import { formerIdsOf, type ItemWork, withFormerIds } from '../../../../course/assignments/item-work';
-import {
-  type DesignWork,
-  designWorkSchema,
-  mergeDesignWork,
-  parseDesignWork,
-} from '../../../../course/design/design-answer';
+import { textDigest } from '#base/sha256.ts';
+import type { Assigned, DesignItem } from '#course/assignments/assignment.ts';
+import { formerIdsOf, type ItemWork, withFormerIds } from '#course/assignments/item-work.ts';
+import { type DesignWork, designWorkSchema, mergeDesignWork, parseDesignWork } from '#course/design/design-answer.ts';
 import {
   assignedDocument,
   documentName,

@@ -1,10 +1,10 @@
 // Lets a teacher build an assignment link with custom settings, allowed actions and hidden hints.
 
 import { useState } from 'react';
-import { errorMessageOf } from '../../../../base/lab-error';
-import { EXERCISES } from '../../../../course/content/exercises/index';
-import { ACTION_LABELS } from '../../../../course/exercises/allowed-actions';
-import { ACTIONS, type Action } from '../../../../course/exercises/exercise';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { EXERCISES } from '#course/content/exercises/index.ts';
+import { ACTION_LABELS } from '#course/exercises/allowed-actions.ts';
+import { ACTIONS, type Action } from '#course/exercises/exercise.ts';
 import {
   HIDEABLE,
   type Hidden,
@@ -13,7 +13,7 @@ import {
   settingsOf,
   type Task,
   taskLink,
-} from '../../../../course/grading/task';
+} from '#course/grading/task.ts';
 import { pageUrl } from '../../../browser/address';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { CheckboxGroup, Select } from '../../../components/fields';

@@ -1,9 +1,9 @@
 // Shows whether an exercise's goal was met, why, and a link to the relevant point in the run.
 
 import type { ReactNode } from 'react';
-import type { GoalResult } from '../../../../course/exercises/exercise';
-import { buildAttemptRun, runIncluding, type StudentWork } from '../../../../course/grading/attempt';
-import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/grading';
+import type { GoalResult } from '#course/exercises/exercise.ts';
+import { buildAttemptRun, runIncluding, type StudentWork } from '#course/grading/attempt.ts';
+import { GRADED_SEEDS, isPassed, type Miss } from '#course/grading/grading.ts';
 import { Announced } from '../../../announcer/announced';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';

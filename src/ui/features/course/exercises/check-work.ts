@@ -1,15 +1,15 @@
 // Checks an exercise against the current trace. If the goal is met, replays the same commands on many seeds to rule out
 // luck.
 
-import { labTime, usFromMs } from '../../../../base/ids';
-import { thrownMessage } from '../../../../base/lab-error';
-import type { GoalResult } from '../../../../course/exercises/exercise';
-import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '../../../../course/grading/attempt';
-import { isPassed } from '../../../../course/grading/grading';
-import { gradeInWorker } from '../../../../course/grading/grading-client';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { isRepairPending } from '../../../../trace/facts/pending-repair';
-import { isUnderWay } from '../../../../trace/facts/request-progress';
+import { labTime, usFromMs } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { GoalResult } from '#course/exercises/exercise.ts';
+import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '#course/grading/attempt.ts';
+import { isPassed } from '#course/grading/grading.ts';
+import { gradeInWorker } from '#course/grading/grading-client.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { isRepairPending } from '#simulator/trace/facts/pending-repair.ts';
+import { isUnderWay } from '#simulator/trace/facts/request-progress.ts';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
 import { activeExercise, changeExercise } from '../../../session/commands';

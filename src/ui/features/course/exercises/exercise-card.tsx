@@ -1,12 +1,12 @@
 // The exercise card: the goal and the verdict, which stay in view where there is room, and the tips and buttons.
 
 import { useEffect, useRef } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { chapterOfExercise, fallbackNote } from '../../../../course/content/lessons/exercise-path';
-import { describeAllowedActions } from '../../../../course/exercises/allowed-actions';
-import { buildAttemptRun, buildSetupRun, countCommands } from '../../../../course/grading/attempt';
-import { isPassed } from '../../../../course/grading/grading';
-import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { countOf } from '#base/text/count-of.ts';
+import { chapterOfExercise, fallbackNote } from '#course/content/lessons/exercise-path.ts';
+import { describeAllowedActions } from '#course/exercises/allowed-actions.ts';
+import { buildAttemptRun, buildSetupRun, countCommands } from '#course/grading/attempt.ts';
+import { isPassed } from '#course/grading/grading.ts';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { navigate } from '../../../browser/address';
 import { showError } from '../../../browser/toast';

@@ -3,9 +3,9 @@
 
 import type { FormEvent } from 'react';
 import { create } from 'zustand';
-import type { StudentWork } from '../../../../course/grading/attempt';
-import type { Grade } from '../../../../course/grading/grading';
-import { resultFileText } from '../../../../course/grading/result-file';
+import type { StudentWork } from '#course/grading/attempt.ts';
+import type { Grade } from '#course/grading/grading.ts';
+import { resultFileText } from '#course/grading/result-file.ts';
 import { saveJson } from '../../../browser/download';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';

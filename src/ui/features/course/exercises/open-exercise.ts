@@ -1,11 +1,11 @@
 // Starts an exercise in its own run, with the exercise's settings and only its allowed actions.
 
-import { isTaskItem, studentTaskLink } from '../../../../course/assignments/assignment';
-import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { forbiddenReason } from '../../../../course/exercises/allowed-actions';
-import { buildAttemptRun, buildSetupRun } from '../../../../course/grading/attempt';
-import { requireTask, type Task } from '../../../../course/grading/task';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { isTaskItem, studentTaskLink } from '#course/assignments/assignment.ts';
+import { parseAssignmentLink } from '#course/assignments/assignment-file.ts';
+import { forbiddenReason } from '#course/exercises/allowed-actions.ts';
+import { buildAttemptRun, buildSetupRun } from '#course/grading/attempt.ts';
+import { requireTask, type Task } from '#course/grading/task.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { redirect } from '../../../browser/address';
 import { startPlaying } from '../../../playback/store';
 import { provideExerciseEffects } from '../../../session/effects';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { pendingText } from './pending-text';
 
 it('does not call a put in progress once it has succeeded', async () => {

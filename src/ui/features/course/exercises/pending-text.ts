@@ -1,6 +1,6 @@
 // Says what a student's request is still waiting for.
 
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 
 /** REQUIRES: the request is under way. It may not be in the view yet. */
 export function pendingText(

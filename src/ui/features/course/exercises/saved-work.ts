@@ -1,11 +1,11 @@
 // Saves and restores a task's current attempt and best solution.
 
-import { addTime } from '../../../../base/ids';
-import { thrownMessage } from '../../../../base/lab-error';
-import { variantSeed } from '../../../../course/assignments/assignment';
-import { countCommands, type StudentWork } from '../../../../course/grading/attempt';
-import { parseResultFile, type Result, resultFileText } from '../../../../course/grading/result-file';
-import type { Task } from '../../../../course/grading/task';
+import { addTime } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { variantSeed } from '#course/assignments/assignment.ts';
+import { countCommands, type StudentWork } from '#course/grading/attempt.ts';
+import { parseResultFile, type Result, resultFileText } from '#course/grading/result-file.ts';
+import type { Task } from '#course/grading/task.ts';
 import { currentHash, entryState, writeEntry } from '../../../browser/address';
 import { toast } from '../../../browser/toast';
 import type { Solution } from '../../../session/open-exercise';

@@ -1,7 +1,7 @@
 // Leads from an exercise, a problem or a further lesson to the next item of its chapter, and back to that chapter.
 
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
-import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import { offeredExerciseName } from '#course/content/lessons/former-names.ts';
 import { useProgress } from '../../../state/course-progress';
 import { chapterRoute } from '../../../state/routes';
 import { type CourseItem, itemsAfter } from './course-items';

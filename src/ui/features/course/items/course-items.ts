@@ -1,13 +1,13 @@
 // Describes the course's lessons, exercises and problems in one form, with the learner's progress in each.
 
-import { countOf } from '../../../../base/text/count-of';
-import type { Chapter } from '../../../../course/content/lessons/chapters';
-import { pathThrough } from '../../../../course/content/lessons/exercise-path';
-import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
-import type { Lesson } from '../../../../course/lessons/lesson';
-import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
-import type { ProblemKind } from '../../../../course/problems/problem';
-import { addressFields } from '../../../../course/problems/problem-address';
+import { countOf } from '#base/text/count-of.ts';
+import type { Chapter } from '#course/content/lessons/chapters.ts';
+import { pathThrough } from '#course/content/lessons/exercise-path.ts';
+import { offeredExerciseName } from '#course/content/lessons/former-names.ts';
+import type { Lesson } from '#course/lessons/lesson.ts';
+import { PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
+import type { ProblemKind } from '#course/problems/problem.ts';
+import { addressFields } from '#course/problems/problem-address.ts';
 import type { Progress } from '../../../state/course-progress';
 import { lessonRoute, problemRoute } from '../../../state/routes';
 import { solvedCount } from '../../../state/solved-problems';

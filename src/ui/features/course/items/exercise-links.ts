@@ -1,8 +1,8 @@
 // Describes exercises of both kinds, on a cluster and in code, for lists of links.
 
-import { CODING_EXERCISES } from '../../../../course/content/coding';
-import { EXERCISES } from '../../../../course/content/exercises';
-import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
+import { CODING_EXERCISES } from '#course/content/coding/index.ts';
+import { EXERCISES } from '#course/content/exercises/index.ts';
+import { offeredExerciseName } from '#course/content/lessons/former-names.ts';
 import { codingRoute, exerciseRoute } from '../../../state/routes';
 
 const OFFERED = EXERCISES.filter(({ name }) => offeredExerciseName(name) === name);

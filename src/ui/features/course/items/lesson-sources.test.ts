@@ -10,7 +10,7 @@ it('loading the demo validates no other lesson', { tags: 'long' }, async () => {
     vi.doUnmock(LESSON_MODULE);
     vi.resetModules();
   });
-  const { validateLesson } = await import('../../../../course/lessons/lesson');
+  const { validateLesson } = await import('#course/lessons/lesson.ts');
   const { loadLessonSource, loadLessons } = await import('../lessons/lesson-catalogue');
 
   expect(JSON.parse((await loadLessonSource('demo')) ?? '')).toMatchObject({ name: 'demo' });

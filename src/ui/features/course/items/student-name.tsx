@@ -1,6 +1,6 @@
 // Names the student who earns the points of the page.
 import { useEffect } from 'react';
-import { studentText } from '../../../../course/assignments/student-id';
+import { studentText } from '#course/assignments/student-id.ts';
 import type { Enrolment } from '../../../state/enrolments';
 import { claimEntry } from '../../../state/history-student';
 

@@ -1,7 +1,7 @@
 // Tells a screen reader which page has opened after the learner left a lesson, and puts the focus at its start.
 
 import { create } from 'zustand';
-import { STAGE_NAMES } from '../../../../base/view-names';
+import { STAGE_NAMES } from '#base/view-names.ts';
 import { ArrivalHeading } from '../../../components/arrival-heading';
 import { shownLessonOf } from '../../../session/session';
 import { useSession } from '../../../session/store';

@@ -1,6 +1,6 @@
 // A chapter's optional work: the first item that is not done, and the others folded.
 
-import type { Chapter } from '../../../../course/content/lessons/chapters';
+import type { Chapter } from '#course/content/lessons/chapters.ts';
 import { Heading } from '../../../components/heading';
 import { useProgress } from '../../../state/course-progress';
 import { itemsAfter } from '../items/course-items';

@@ -1,6 +1,6 @@
 // The learner's progress through the chapters of the core course.
 
-import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
+import { CHAPTERS, type Chapter } from '#course/content/lessons/chapters.ts';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { type Progress, useProgress } from '../../../state/course-progress';
 

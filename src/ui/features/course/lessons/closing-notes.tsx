@@ -1,5 +1,5 @@
 // A lesson's takeaway, differences from other systems and reading reference.
-import { closingNotes, type LessonSummary } from '../../../../course/lessons/lesson-text';
+import { closingNotes, type LessonSummary } from '#course/lessons/lesson-text.ts';
 
 export function ClosingNotes({ summary }: { readonly summary: Partial<LessonSummary> }) {
   return closingNotes(summary).map(({ label, text }) => (

@@ -1,7 +1,7 @@
 // A list of links to lessons, exercises and problems, each ticked once it is done.
 
 import { Printer } from 'lucide-react';
-import type { Lesson } from '../../../../course/lessons/lesson';
+import type { Lesson } from '#course/lessons/lesson.ts';
 import { handoutRoute } from '../../../state/routes';
 import type { CourseItem } from '../items/course-items';
 

@@ -1,7 +1,7 @@
 // The plan and the score of the shop's busiest day. Each request and each loss opens its moment in the story.
 
 import { useState } from 'react';
-import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../../../course/formulas/busiest-day';
+import { BUDGET, type DayEntry, PERIODS, scoreDay } from '#course/formulas/busiest-day.ts';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useView } from '../../../context/lab-context';
 import { playbackOf } from '../../../playback/store';

@@ -2,11 +2,11 @@
 
 import { scaleLinear } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
-import { groupBy } from '../../../../base/collections';
-import { textDigest } from '../../../../base/sha256';
-import { isFinished } from '../../../../course/design/design-pool';
-import type { BriefResults, NarratedTask } from '../../../../course/lessons/narrate-task';
-import { controlValue, everyDesign } from '../../../../course/lessons/task-schema';
+import { groupBy } from '#base/collections.ts';
+import { textDigest } from '#base/sha256.ts';
+import { isFinished } from '#course/design/design-pool.ts';
+import type { BriefResults, NarratedTask } from '#course/lessons/narrate-task.ts';
+import { controlValue, everyDesign } from '#course/lessons/task-schema.ts';
 import { useSize } from '../../../browser/use-size';
 import { PinnedEnd } from '../../../components/pinned-end';
 import { ScrollRegion } from '../../../components/scroll-region';

@@ -1,8 +1,8 @@
 // Draws each node's disk at its size, filled with the node's share of the ring.
 import { sum } from 'd3';
-import { countOf } from '../../../../base/text/count-of';
-import { MAX_IMBALANCE } from '../../../../course/exercises/goals/settings';
-import { ownedShares, ringOf } from '../../../../lab/settings/ring-queries';
+import { countOf } from '#base/text/count-of.ts';
+import { MAX_IMBALANCE } from '#course/exercises/goals/settings.ts';
+import { ownedShares, ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { useLab, useView } from '../../../context/lab-context';
 
 const MAX_NODES = 8;

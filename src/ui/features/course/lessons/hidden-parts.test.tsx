@@ -2,8 +2,8 @@
 // Every part that the manual lets a lesson hide leaves both the picture and the spoken text.
 
 import { expect, it } from 'vitest';
+import type { DiagramPart } from '#course/parts.ts';
 import manual from '../../../../../docs/lessons.md?raw';
-import type { DiagramPart } from '../../../../course/parts';
 import { announce } from '../../../announcer/announcer';
 import { shownLesson } from '../../../session/commands';
 import { useSession } from '../../../session/store';

@@ -1,11 +1,11 @@
 // Compares the designs with which the learner solved the lesson's traffic tasks, under the first task's traffic.
 
 import { useEffect, useMemo, useState } from 'react';
-import { type Comparison, MAX_DESIGNS } from '../../../../analysis/comparison/comparison';
-import { changesFor, isSame } from '../../../../analysis/comparison/designs';
-import { summarise } from '../../../../analysis/comparison/report';
-import { controlValue } from '../../../../course/lessons/task-schema';
-import type { Run } from '../../../../lab/runs/run-file';
+import { controlValue } from '#course/lessons/task-schema.ts';
+import { type Comparison, MAX_DESIGNS } from '#simulator/analysis/comparison/comparison.ts';
+import { changesFor, isSame } from '#simulator/analysis/comparison/designs.ts';
+import { summarise } from '#simulator/analysis/comparison/report.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { showError } from '../../../browser/toast';
 import { PinnedEnd } from '../../../components/pinned-end';
 import type { ActiveLesson } from '../../../session/active-lesson';

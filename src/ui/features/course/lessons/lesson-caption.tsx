@@ -1,7 +1,7 @@
 // The sentence for the movement that a lesson step is showing.
 
 import { useEffect, useRef } from 'react';
-import { captionsToRead, type TimedCaption } from '../../../../lab/playback/lesson-tempo';
+import { captionsToRead, type TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';
 import { announce } from '../../../announcer/announcer';
 import { useViewSelector } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';

@@ -2,8 +2,8 @@
 
 import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { answerLetter } from '../../../../course/lessons/lesson-text';
-import type { PreparedLesson } from '../../../../course/lessons/narration-client';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
+import type { PreparedLesson } from '#course/lessons/narration-client.ts';
 import { Announced } from '../../../announcer/announced';
 import { clearAnnouncements } from '../../../announcer/announcer';
 import { mayFocusOnArrival } from '../../../browser/embedding';

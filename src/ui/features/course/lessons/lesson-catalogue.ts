@@ -1,10 +1,10 @@
 // Loads the built-in lessons on first use.
 
 import { useEffect, useState } from 'react';
-import { LabError } from '../../../../base/lab-error';
-import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
-import type { Lesson } from '../../../../course/lessons/lesson';
+import { LabError } from '#base/lab-error.ts';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import type { Lesson } from '#course/lessons/lesson.ts';
 import { currentHash } from '../../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
 import { firstPaint } from '../../../browser/lazy-component';

@@ -1,6 +1,6 @@
 // Lesson shortcuts: presenter remote keys move between steps, and letters or digits choose an answer.
 
-import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
 import { navigate } from '../../../browser/address';
 import { reportUnlessCancelled } from '../../../browser/chunk-retry';
 import { type ActiveLesson, hasOpenTask, isLessonFinished } from '../../../session/active-lesson';

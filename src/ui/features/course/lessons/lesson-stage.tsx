@@ -2,12 +2,12 @@
 
 import { sum } from 'd3';
 import { useState } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { parseStage } from '../../../../base/view-names';
-import { controlValue } from '../../../../course/lessons/task-schema';
-import { lastResponseOf } from '../../../../trace/projections/client-contexts';
-import { clockText, quorumOptionsText } from '../../../../trace/text/shared-text';
-import { versionLabel } from '../../../../trace/text/version-label';
+import { countOf } from '#base/text/count-of.ts';
+import { parseStage } from '#base/view-names.ts';
+import { controlValue } from '#course/lessons/task-schema.ts';
+import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts';
+import { clockText, quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useSize } from '../../../browser/use-size';
 import { LabProvider, useLab, useView, useViewSelector } from '../../../context/lab-context';

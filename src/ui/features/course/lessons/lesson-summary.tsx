@@ -1,8 +1,8 @@
 // The end of a lesson that stays on its last picture: the takeaway, a review question and links to further work.
 
 import { CircleCheck } from 'lucide-react';
-import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
-import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
+import { CHAPTERS, type Chapter } from '#course/content/lessons/chapters.ts';
+import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';

@@ -1,11 +1,11 @@
 // Lesson narration is computed in-process, but the page runs the lesson on workers with IndexedDB. Both must produce
 // the same trace.
 import { expect, it } from 'vitest';
-import consistentHashing from '../../../../course/content/lessons/consistent-hashing.json';
-import sloppyQuorums from '../../../../course/content/lessons/sloppy-quorums.json';
-import { validateLesson } from '../../../../course/lessons/lesson';
-import { narrateLesson } from '../../../../course/lessons/narrate-lesson';
-import { openPageRun } from '../../../../lab/browser-session/page-run';
+import consistentHashing from '#course/content/lessons/consistent-hashing.json';
+import sloppyQuorums from '#course/content/lessons/sloppy-quorums.json';
+import { validateLesson } from '#course/lessons/lesson.ts';
+import { narrateLesson } from '#course/lessons/narrate-lesson.ts';
+import { openPageRun } from '#simulator/lab/browser-session/page-run.ts';
 
 it.each([consistentHashing, sloppyQuorums])(
   'the lesson $title has the same trace on workers as in process',

@@ -1,8 +1,8 @@
 // Draws one replica's Merkle tree from its keys upwards, as far as the step's first control says.
 
 import { useState } from 'react';
-import { controlValue } from '../../../../course/lessons/task-schema';
-import type { MerkleComparison } from '../../../../lab/inspection/queries';
+import { controlValue } from '#course/lessons/task-schema.ts';
+import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
 import type { Size } from '../../../browser/use-size';
 import { useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';

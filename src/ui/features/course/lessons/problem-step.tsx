@@ -1,11 +1,11 @@
 // A lesson step that poses a generated problem. A wrong answer is explained, and the next try has new numbers.
 
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { lessonProblem } from '../../../../course/lessons/lesson-problem';
-import type { LessonProblem } from '../../../../course/lessons/lesson-schema';
-import { retryOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
-import { getProblemKind } from '../../../../course/problems/kinds/index';
-import { answerKey, markAnswers } from '../../../../course/problems/marking';
+import { lessonProblem } from '#course/lessons/lesson-problem.ts';
+import type { LessonProblem } from '#course/lessons/lesson-schema.ts';
+import { retryOfWrite, writeOfPart } from '#course/lessons/write-steps.ts';
+import { getProblemKind } from '#course/problems/kinds/index.ts';
+import { answerKey, markAnswers } from '#course/problems/marking.ts';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { PinnedEnd } from '../../../components/pinned-end';

@@ -2,8 +2,8 @@
 
 import { Check, X } from 'lucide-react';
 import { RadioGroup } from 'radix-ui';
-import { answerLetter } from '../../../../course/lessons/lesson-text';
-import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
+import type { NarratedQuestion } from '#course/lessons/narrate-lesson.ts';
 import { Announced } from '../../../announcer/announced';
 
 interface AnswersProps {

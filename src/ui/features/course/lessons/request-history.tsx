@@ -1,8 +1,8 @@
 // The latest requests as their clients saw them, oldest first.
 
-import { anomalyOf } from '../../../../trace/story/anomaly-text';
-import { quorumOptionsText } from '../../../../trace/text/shared-text';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { useView } from '../../../context/lab-context';
 import { durationText } from '../../../format/numbers';
 import { valuePreviewText } from '../../../format/values';

@@ -1,7 +1,7 @@
 // Asks again a prediction that the learner got wrong in an earlier lesson.
 import { useEffect, useState } from 'react';
-import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
-import { prepareLesson } from '../../../../course/lessons/narration-client';
+import type { NarratedQuestion } from '#course/lessons/narrate-lesson.ts';
+import { prepareLesson } from '#course/lessons/narration-client.ts';
 import { Announced } from '../../../announcer/announced';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
 import { Button } from '../../../components/button';

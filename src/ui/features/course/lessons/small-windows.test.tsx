@@ -3,11 +3,11 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { cdp, page } from 'vitest/browser';
-import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
-import { lessonProblem } from '../../../../course/lessons/lesson-problem';
-import type { NarratedTask } from '../../../../course/lessons/narrate-task';
-import type { Move } from '../../../../course/lessons/task-schema';
-import { answerKey, markAnswers } from '../../../../course/problems/marking';
+import { CHAPTER_NAMES } from '#course/content/lessons/chapter-names.ts';
+import { lessonProblem } from '#course/lessons/lesson-problem.ts';
+import type { NarratedTask } from '#course/lessons/narrate-task.ts';
+import type { Move } from '#course/lessons/task-schema.ts';
+import { answerKey, markAnswers } from '#course/problems/marking.ts';
 import { currentHash } from '../../../browser/address';
 import { continueLesson, selectAnswer, setAttempt, shownLesson } from '../../../session/commands';
 import { makeMove } from '../../../session/lesson-attempt';

@@ -1,5 +1,5 @@
 // Says what Show me costs in an assigned lesson, before the student presses it.
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { type ActiveLesson, progressNameOf } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useProgress } from '../../../state/course-progress';

@@ -1,8 +1,8 @@
 // What a step's controls and diagram know, and its text depends on.
 
 import { create } from 'zustand';
-import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
-import { controlValue, type Move } from '../../../../course/lessons/task-schema';
+import type { NarratedControl, NarratedTask } from '#course/lessons/narrate-task.ts';
+import { controlValue, type Move } from '#course/lessons/task-schema.ts';
 import { announce } from '../../../announcer/announcer';
 import type { ActiveLesson } from '../../../session/active-lesson';
 

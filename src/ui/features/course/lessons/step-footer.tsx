@@ -2,7 +2,7 @@
 
 import { Presentation } from 'lucide-react';
 import { type ComponentProps, type Ref, useCallback, useEffect, useRef, useState } from 'react';
-import type { NarratedQuestion, NarratedStep } from '../../../../course/lessons/narrate-lesson';
+import type { NarratedQuestion, NarratedStep } from '#course/lessons/narrate-lesson.ts';
 import { IS_EMBED, mayFocusOnArrival } from '../../../browser/embedding';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';

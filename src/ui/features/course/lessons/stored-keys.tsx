@@ -1,10 +1,10 @@
 // Draws each node as a box that holds its keys. A key slides to its new node when the owner changes.
 
 import { group } from 'd3';
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { keyLocations } from '../../../../course/lessons/key-locations';
-import type { DiagramPart } from '../../../../course/parts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { keyLocations } from '#course/lessons/key-locations.ts';
+import type { DiagramPart } from '#course/parts.ts';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { useHiddenParts } from '../../../session/use-screen';

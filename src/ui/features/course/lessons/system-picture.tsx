@@ -1,9 +1,9 @@
 // The whole system in one picture: a client, the ring, and the coordinator opened to show its parts. The parts that
 // the selected request has passed are lit, and each links to the chapters that teach it.
 
-import type { NodeId } from '../../../../base/ids';
-import { NODE_PARTS, type NodePart, requestPath, type Topics } from '../../../../course/design/request-path';
-import type { RequestView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { NODE_PARTS, type NodePart, requestPath, type Topics } from '#course/design/request-path.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { useShows } from '../../../session/use-screen';

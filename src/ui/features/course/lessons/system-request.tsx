@@ -1,10 +1,10 @@
 // The outside of the system picture: a client, and the messages of one request between the nodes on the hash ring.
 import type { ReactNode } from 'react';
-import type { NodeId } from '../../../../base/ids';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { isDown } from '../../../../trace/facts/faults';
-import type { RequestView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { isDown } from '#simulator/trace/facts/faults.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { type Size, useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { verdictOf } from '../../../selectors/request-summary';

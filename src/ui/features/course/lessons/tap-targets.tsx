@@ -2,9 +2,9 @@
 // every view that draws nodes. They are for a pointer: the task's controls have the same buttons in reading order.
 import { Link2, Scissors } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
-import type { ControlValue, Move } from '../../../../course/lessons/task-schema';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NarratedControl, NarratedTask } from '#course/lessons/narrate-task.ts';
+import type { ControlValue, Move } from '#course/lessons/task-schema.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useView } from '../../../context/lab-context';
 import { makeMove } from '../../../session/lesson-attempt';
 import { isLocked } from './stage-state';

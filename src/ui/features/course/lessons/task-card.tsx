@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { NarratedTask } from '../../../../course/lessons/narrate-task';
+import type { NarratedTask } from '#course/lessons/narrate-task.ts';
 import { Announced } from '../../../announcer/announced';
 import { IS_EMBED } from '../../../browser/embedding';
 import { ArrivalHeading } from '../../../components/arrival-heading';

@@ -3,9 +3,9 @@
 import { range } from 'd3';
 import { Loader, Minus, Plus } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
-import { nodeId } from '../../../../base/ids';
-import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
-import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
+import { nodeId } from '#base/ids.ts';
+import type { NarratedControl, NarratedTask } from '#course/lessons/narrate-task.ts';
+import { type ControlValue, controlValue, type Move } from '#course/lessons/task-schema.ts';
 import { announce } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, Select } from '../../../components/fields';

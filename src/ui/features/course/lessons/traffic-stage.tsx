@@ -1,11 +1,11 @@
 // A lesson's traffic: the ring, the running totals and each request on the plot.
 
 import { useMemo, useState } from 'react';
-import type { LabTime } from '../../../../base/ids';
-import type { DiagramPart } from '../../../../course/parts';
-import { mainFact } from '../../../../trace/story/statements/traffic-text';
-import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '../../../../trace/traffic/outcomes';
-import type { TrafficMark, TrafficView } from '../../../../trace/views/views';
+import type { LabTime } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { mainFact } from '#simulator/trace/story/statements/traffic-text.ts';
+import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficMark, TrafficView } from '#simulator/trace/views/views.ts';
 import { useLab, useView } from '../../../context/lab-context';
 import { type ActiveLesson, displayedStep } from '../../../session/active-lesson';
 import { useHiddenParts } from '../../../session/use-screen';

@@ -1,10 +1,10 @@
 // Asks a problem about clocks one write at a time, beside a version graph that grows with each answer.
 import { type FormEvent, type ReactNode, useState } from 'react';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { firstPartOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
-import { counterIn, readAnswer, sorted, unbroken, type Values } from '../../../../course/problems/answers';
-import { markAnswers } from '../../../../course/problems/marking';
-import type { PosedWrite, Problem } from '../../../../course/problems/problem';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { firstPartOfWrite, writeOfPart } from '#course/lessons/write-steps.ts';
+import { counterIn, readAnswer, sorted, unbroken, type Values } from '#course/problems/answers.ts';
+import { markAnswers } from '#course/problems/marking.ts';
+import type { PosedWrite, Problem } from '#course/problems/problem.ts';
 import { useSize } from '../../../browser/use-size';
 import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';

@@ -1,6 +1,6 @@
 // A small drawing of the failure that each chapter starts with.
 import type { ReactNode } from 'react';
-import type { ChapterName } from '../../../../course/content/lessons/chapters';
+import type { ChapterName } from '#course/content/lessons/chapters.ts';
 
 const TONES = { plain: 'text-ink-2', bad: 'text-bad', warn: 'text-warn', ok: 'text-ok', accent: 'text-accent' };
 type Tone = keyof typeof TONES;

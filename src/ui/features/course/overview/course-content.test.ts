@@ -1,8 +1,8 @@
 // Checks the course's metadata, glossary links and search terms without running the lessons.
 import { expect, it } from 'vitest';
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
-import { lessonKeywords } from '../../../../course/lessons/lesson-text';
-import { splitTermLinks } from '../../../../course/lessons/term-links';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import { lessonKeywords } from '#course/lessons/lesson-text.ts';
+import { splitTermLinks } from '#course/lessons/term-links.ts';
 import { findTerms } from '../../../components/glossary/find-terms';
 import { findTerm } from '../../../components/glossary/terms';
 import { NO_PROGRESS } from '../../../state/course-progress';

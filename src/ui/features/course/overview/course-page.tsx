@@ -2,10 +2,10 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { decodeText } from '../../../../base/text/decode-text';
-import { CODING_EXERCISES } from '../../../../course/content/coding';
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
+import { countOf } from '#base/text/count-of.ts';
+import { decodeText } from '#base/text/decode-text.ts';
+import { CODING_EXERCISES } from '#course/content/coding/index.ts';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
 import { currentHash, onHashChange } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { lazyComponent } from '../../../browser/lazy-component';

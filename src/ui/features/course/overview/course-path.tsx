@@ -1,9 +1,9 @@
 // The numbered chapters, each with its optional work, or the results of a search among all of them.
 
 import { type ReactNode, useState } from 'react';
-import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
-import { lessonKeywords } from '../../../../course/lessons/lesson-text';
-import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
+import { CHAPTERS, type Chapter } from '#course/content/lessons/chapters.ts';
+import { lessonKeywords } from '#course/lessons/lesson-text.ts';
+import { PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
 import { Input } from '../../../components/fields';
 import { Heading } from '../../../components/heading';
 import { useProgress } from '../../../state/course-progress';

@@ -1,9 +1,9 @@
 // Printable lesson handout: the scenario, questions with space for answers, and solutions on a separate page.
 
 import { useEffect, useState } from 'react';
-import { LabError, thrownMessage } from '../../../../base/lab-error';
-import { answerLetter, solutionText } from '../../../../course/lessons/lesson-text';
-import { type PreparedLesson, prepareLesson } from '../../../../course/lessons/narration-client';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { answerLetter, solutionText } from '#course/lessons/lesson-text.ts';
+import { type PreparedLesson, prepareLesson } from '#course/lessons/narration-client.ts';
 import { pageUrl } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { usePageTitle } from '../../../browser/use-page-title';

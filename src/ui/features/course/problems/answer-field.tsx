@@ -1,9 +1,9 @@
 // The input for one part of a problem: radio buttons, or a text field with a button for each name.
 import { useId } from 'react';
-import { MAX_ANSWER_CHARACTERS } from '../../../../course/assignments/assigned-problem';
-import { type AnswerFormat, isPhrase } from '../../../../course/problems/answers';
-import type { Part } from '../../../../course/problems/problem';
-import { tappableNames, textAfterTap } from '../../../../course/problems/taps';
+import { MAX_ANSWER_CHARACTERS } from '#course/assignments/assigned-problem.ts';
+import { type AnswerFormat, isPhrase } from '#course/problems/answers.ts';
+import type { Part } from '#course/problems/problem.ts';
+import { tappableNames, textAfterTap } from '#course/problems/taps.ts';
 import { Button } from '../../../components/button';
 import { Input } from '../../../components/fields';
 

@@ -8,10 +8,10 @@ import {
   showsAnswersAfter,
   withholdsAnswers,
   withholdsPoints,
-} from '../../../../course/assignments/assigned-problem';
-import { type ProblemItem, roundPoints } from '../../../../course/assignments/assignment';
-import { gradeProblem, type ProblemTry, type ProblemWork } from '../../../../course/assignments/problem-tries';
-import { getProblemKind } from '../../../../course/problems/kinds/index';
+} from '#course/assignments/assigned-problem.ts';
+import { type ProblemItem, roundPoints } from '#course/assignments/assignment.ts';
+import { gradeProblem, type ProblemTry, type ProblemWork } from '#course/assignments/problem-tries.ts';
+import { getProblemKind } from '#course/problems/kinds/index.ts';
 import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { findEnrolment, useEnrolment } from '../../../state/enrolments';

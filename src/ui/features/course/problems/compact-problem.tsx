@@ -1,6 +1,6 @@
 // A problem's text beside a small figure, for paper and for the grader.
 import type { ReactNode } from 'react';
-import type { Figure, Problem } from '../../../../course/problems/problem';
+import type { Figure, Problem } from '#course/problems/problem.ts';
 import { StaticFigure } from './problem-figure';
 
 const FIGURE_CLASSES: Readonly<Record<Figure['kind'], string>> = {

@@ -1,6 +1,6 @@
 // What takes the place of a problem's form once it is checked.
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { markAnswers } from '../../../../course/problems/marking';
+import type { markAnswers } from '#course/problems/marking.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { mayFocusOnArrival } from '../../../browser/embedding';
 

@@ -1,8 +1,8 @@
 // One part of a problem after Check: the student's answer with its marks, and the right answer if it differs.
 import type { ReactNode } from 'react';
-import { answerText, isPhrase, type Values } from '../../../../course/problems/answers';
-import { commonPrefix } from '../../../../course/problems/marking';
-import type { Part } from '../../../../course/problems/problem';
+import { answerText, isPhrase, type Values } from '#course/problems/answers.ts';
+import { commonPrefix } from '#course/problems/marking.ts';
+import type { Part } from '#course/problems/problem.ts';
 
 interface MarkedAnswerProps {
   readonly part: Part;

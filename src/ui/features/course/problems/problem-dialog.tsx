@@ -1,10 +1,10 @@
 // The form in which a teacher adapts a problem: its numbers, its parts and its wording.
 import { type FormEvent, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { askedTopics, type FormTexts, type ProblemKind } from '../../../../course/problems/problem';
-import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
-import { MAX_WORDING_CHARACTERS } from '../../../../course/problems/problem-options';
-import { ConfigError, problemsText } from '../../../../lab/settings/validate-settings';
+import { thrownMessage } from '#base/lab-error.ts';
+import { askedTopics, type FormTexts, type ProblemKind } from '#course/problems/problem.ts';
+import { addressFields, type ProblemSource, problemFrom } from '#course/problems/problem-address.ts';
+import { MAX_WORDING_CHARACTERS } from '#course/problems/problem-options.ts';
+import { ConfigError, problemsText } from '#simulator/lab/settings/validate-settings.ts';
 import { pageUrl } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

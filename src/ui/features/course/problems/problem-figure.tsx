@@ -1,8 +1,8 @@
 // Draws the givens of a problem.
 
-import { assertUnreachable } from '../../../../base/assert';
-import { boxText, figureText } from '../../../../course/problems/figure-text';
-import type { Figure, TreeFigure } from '../../../../course/problems/problem';
+import { assertUnreachable } from '#base/assert.ts';
+import { boxText, figureText } from '#course/problems/figure-text.ts';
+import type { Figure, TreeFigure } from '#course/problems/problem.ts';
 import { Announced } from '../../../announcer/announced';
 import { announce } from '../../../announcer/announcer';
 import { TableHead } from '../../../components/table-head';

@@ -1,14 +1,14 @@
 // The page of a problem: `#problem=KIND` with a `seed`, a teacher's numbers or an assignment's item, or its worksheet.
 
 import { useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
-import { getProblemKind } from '../../../../course/problems/kinds/index';
-import { parseAddressFields } from '../../../../course/problems/kinds/parse-address';
-import { answerKey } from '../../../../course/problems/marking';
-import { check, type Figure, type Problem, type ProblemKind } from '../../../../course/problems/problem';
-import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
+import { thrownMessage } from '#base/lab-error.ts';
+import { parseAssignmentLink } from '#course/assignments/assignment-file.ts';
+import { CHAPTERS } from '#course/content/lessons/chapters.ts';
+import { getProblemKind } from '#course/problems/kinds/index.ts';
+import { parseAddressFields } from '#course/problems/kinds/parse-address.ts';
+import { answerKey } from '#course/problems/marking.ts';
+import { check, type Figure, type Problem, type ProblemKind } from '#course/problems/problem.ts';
+import { addressFields, type ProblemSource, problemFrom } from '#course/problems/problem-address.ts';
 import { navigate } from '../../../browser/address';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';

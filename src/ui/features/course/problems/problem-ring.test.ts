@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { PROBLEM_KINDS } from '../../../../course/problems/kinds';
-import type { RingFigure } from '../../../../course/problems/problem';
+import { PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
+import type { RingFigure } from '#course/problems/problem.ts';
 import { layoutProblems } from '../../../views/picture/testing/layout-problems';
 import { layOutProblemRing, RING_SIZE } from './problem-ring';
 

@@ -1,10 +1,10 @@
 // A problem's hash ring: the Overview's ring, with numbered positions. The owners of the ranges and the walk appear only
 // with the feedback. A tap on a node or a key enters its name.
 import type { MouseEvent, ReactNode } from 'react';
-import { nodeId } from '../../../../base/ids';
-import { sorted } from '../../../../course/problems/answers';
-import { figureText, walkText } from '../../../../course/problems/figure-text';
-import type { RingFigure as Givens } from '../../../../course/problems/problem';
+import { nodeId } from '#base/ids.ts';
+import { sorted } from '#course/problems/answers.ts';
+import { figureText, walkText } from '#course/problems/figure-text.ts';
+import type { RingFigure as Givens } from '#course/problems/problem.ts';
 import { nodeColour } from '../../../format/node-colours';
 import { boxAround, diagramBounds } from '../../../views/picture/geometry/label-placement';
 import { angleOf, TURN, tokenAt } from '../../../views/picture/geometry/ring-geometry';

@@ -1,12 +1,12 @@
 // A problem's question, figure and answer fields, and its feedback once the student has committed.
 
 import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
-import { demonstrationOf } from '../../../../course/lessons/problem-demonstration';
-import { readAnswer, unbroken } from '../../../../course/problems/answers';
-import { followThroughText, markAnswers } from '../../../../course/problems/marking';
-import type { Figure, Problem, ProblemKind } from '../../../../course/problems/problem';
-import { textAfterTap } from '../../../../course/problems/taps';
-import { encodeLessonLink } from '../../../../lab/runs/run-link';
+import { demonstrationOf } from '#course/lessons/problem-demonstration.ts';
+import { readAnswer, unbroken } from '#course/problems/answers.ts';
+import { followThroughText, markAnswers } from '#course/problems/marking.ts';
+import type { Figure, Problem, ProblemKind } from '#course/problems/problem.ts';
+import { textAfterTap } from '#course/problems/taps.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { Announced } from '../../../announcer/announced';
 import { clearAnnouncements } from '../../../announcer/announcer';
 import { currentHash, navigate } from '../../../browser/address';

@@ -1,12 +1,12 @@
 // Stores a student's work on an assigned problem: the current try, the earlier ones and the best.
 import { z } from 'zod';
-import { type AssignedProblem, seedOfRound } from '../../../../course/assignments/assigned-problem';
+import { type AssignedProblem, seedOfRound } from '#course/assignments/assigned-problem.ts';
 import {
   mergeProblemWork,
   type ProblemWork,
   parseProblemWork,
   problemWorkSchema,
-} from '../../../../course/assignments/problem-tries';
+} from '#course/assignments/problem-tries.ts';
 import { assignedDocument, documentName, type Owned, readLegacyAnswer, typedKind } from '../../../state/work-store';
 
 export type OwnedProblem = AssignedProblem & Owned;

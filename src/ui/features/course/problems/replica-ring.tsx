@@ -1,8 +1,8 @@
 // Draws every replica of a running cluster on its numbered ring, beside a list of what each node stores.
-import { countOf } from '../../../../base/text/count-of';
-import { clockwiseFrom } from '../../../../course/problems/clusters';
-import type { RingFigure } from '../../../../course/problems/problem';
-import { type PlacedReplica, replicaPlacement } from '../../../../course/problems/replica-placement';
+import { countOf } from '#base/text/count-of.ts';
+import { clockwiseFrom } from '#course/problems/clusters.ts';
+import type { RingFigure } from '#course/problems/problem.ts';
+import { type PlacedReplica, replicaPlacement } from '#course/problems/replica-placement.ts';
 import { useLab, useView } from '../../../context/lab-context';
 import { arcPath } from '../../../views/picture/geometry/band-path';
 import { pointAtAngle, TURN } from '../../../views/picture/geometry/ring-geometry';

@@ -1,8 +1,8 @@
 // Printable problems: one sheet for each variant, and the answer key on a page of its own.
 
 import { useMemo, useState } from 'react';
-import { answerKey } from '../../../../course/problems/marking';
-import type { Problem } from '../../../../course/problems/problem';
+import { answerKey } from '#course/problems/marking.ts';
+import type { Problem } from '#course/problems/problem.ts';
 import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
 import { Select } from '../../../components/fields';

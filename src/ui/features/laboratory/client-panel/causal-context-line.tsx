@@ -1,7 +1,7 @@
 // Shows the active client's causal context for its key, with links to resolve siblings or use the value last read.
 
-import { returnedVersions } from '../../../../trace/events/response-values';
-import { actorNotes } from '../../../../trace/text/shared-text';
+import { returnedVersions } from '#simulator/trace/events/response-values.ts';
+import { actorNotes } from '#simulator/trace/text/shared-text.ts';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { useLab, useViewSelector } from '../../../context/lab-context';

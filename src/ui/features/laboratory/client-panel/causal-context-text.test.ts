@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { create } from '../../../../lab/node-lab';
-import { lastResponseOf } from '../../../../trace/projections/client-contexts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts';
 import { describeCausalContext } from './causal-context-text';
 
 describe('causal context text', () => {

@@ -1,8 +1,8 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
-import { covers } from '../../../../trace/events/causality';
-import type { Settings } from '../../../../trace/events/event';
-import { returnedVersions } from '../../../../trace/events/response-values';
-import type { ClientContextView, KeyView } from '../../../../trace/views/views';
+import { covers } from '#simulator/trace/events/causality.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { returnedVersions } from '#simulator/trace/events/response-values.ts';
+import type { ClientContextView, KeyView } from '#simulator/trace/views/views.ts';
 import { vectorClockText } from '../../../format/values';
 
 interface CausalContextInput {

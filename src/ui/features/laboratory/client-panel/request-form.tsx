@@ -2,7 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import type { FormEvent } from 'react';
-import { quorumOptionsText } from '../../../../trace/text/shared-text';
+import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';

@@ -1,7 +1,7 @@
 // Hook for the active client: its form, request handlers and causal context at the displayed time.
 
 import { useShallow } from 'zustand/shallow';
-import { lastResponseOf } from '../../../../trace/projections/client-contexts';
+import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts';
 import type { Actions } from '../../../actions/actions';
 import { toast } from '../../../browser/toast';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';

@@ -1,7 +1,7 @@
 // Shows where the active client is plugged in, and replugs it.
 import { ChevronDown } from 'lucide-react';
-import type { NodeId } from '../../../../base/ids';
-import { preferenceListOf } from '../../../../lab/settings/ring-queries';
+import type { NodeId } from '#base/ids.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';

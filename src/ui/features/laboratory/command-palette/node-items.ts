@@ -1,7 +1,7 @@
 // Command palette items for each node and datacenter.
 
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
 import { currentNodes } from '../../../context/nodes';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { hintsHeldBy } from '../../../selectors/held-hints';

@@ -1,10 +1,10 @@
 // Builds the command palette's groups for the current cluster state.
 
-import { truncateMiddle } from '../../../../base/text/truncate';
-import { STAGES } from '../../../../base/view-names';
-import { EXERCISES } from '../../../../course/content/exercises';
-import { lessonKeywords } from '../../../../course/lessons/lesson-text';
-import { keyStateOf } from '../../../../trace/facts/replicas';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { STAGES } from '#base/view-names.ts';
+import { EXERCISES } from '#course/content/exercises/index.ts';
+import { lessonKeywords } from '#course/lessons/lesson-text.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
 import { navigate } from '../../../browser/address';
 import { TERMS } from '../../../components/glossary/terms';

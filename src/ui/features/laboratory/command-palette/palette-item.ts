@@ -1,8 +1,8 @@
 // The command palette's item type and search ranking.
 
-import type { Lesson } from '../../../../course/lessons/lesson';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { Lesson } from '#course/lessons/lesson.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Actions } from '../../../actions/actions';
 
 export interface PaletteItem {

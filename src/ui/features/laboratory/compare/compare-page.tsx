@@ -2,9 +2,9 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
-import { thrownMessage } from '../../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
+import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { navigate } from '../../../browser/address';
 import { openTextFile } from '../../../browser/text-files';
 import { toast } from '../../../browser/toast';

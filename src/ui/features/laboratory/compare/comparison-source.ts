@@ -2,6 +2,8 @@
 
 import { useCallback, useEffect, useState } from 'react';
 import { z } from 'zod';
+import { thrownMessage } from '#base/lab-error.ts';
+import { parseJsonFile } from '#base/text/json-text.ts';
 import {
   type Comparison,
   type Design,
@@ -11,13 +13,11 @@ import {
   serialiseComparison,
   validateComparison,
   validateScenario,
-} from '../../../../analysis/comparison/comparison';
-import { contrastingDesign } from '../../../../analysis/comparison/designs';
-import { EXPERIMENTS, linkedComparisonText } from '../../../../analysis/comparison/experiments';
-import { thrownMessage } from '../../../../base/lab-error';
-import { parseJsonFile } from '../../../../base/text/json-text';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { branchOf, withoutReloads } from '../../../../lab/runs/branch';
+} from '#simulator/analysis/comparison/comparison.ts';
+import { contrastingDesign } from '#simulator/analysis/comparison/designs.ts';
+import { EXPERIMENTS, linkedComparisonText } from '#simulator/analysis/comparison/experiments.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { branchOf, withoutReloads } from '#simulator/lab/runs/branch.ts';
 import { currentHash, entryState, navigate, onEntryChange, writeEntry } from '../../../browser/address';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { toast } from '../../../browser/toast';

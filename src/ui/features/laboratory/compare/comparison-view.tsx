@@ -1,15 +1,15 @@
 // A comparison with its trade-off, its picture and the controls that change it. The page and embeds both show it.
 import { type ReactNode, useState } from 'react';
+import { countOf } from '#base/text/count-of.ts';
 import {
   type Comparison,
   type Design,
   hasLoad,
   MAX_DESIGNS,
   seedsOf,
-} from '../../../../analysis/comparison/comparison';
-import { summarise } from '../../../../analysis/comparison/report';
-import { countOf } from '../../../../base/text/count-of';
-import type { Run } from '../../../../lab/runs/run-file';
+} from '#simulator/analysis/comparison/comparison.ts';
+import { summarise } from '#simulator/analysis/comparison/report.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';

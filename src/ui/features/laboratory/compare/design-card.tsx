@@ -1,7 +1,7 @@
 // A design's name, the settings in which it differs, and its actions.
 import type { ReactNode } from 'react';
-import type { DesignSummary } from '../../../../analysis/comparison/report';
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
+import type { DesignSummary } from '#simulator/analysis/comparison/report.ts';
 
 interface DesignCardProps {
   readonly design: DesignSummary;

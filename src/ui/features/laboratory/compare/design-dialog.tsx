@@ -6,9 +6,9 @@ import {
   hasOwnQuorums,
   MAX_NAME_CHARACTERS,
   type Scenario,
-} from '../../../../analysis/comparison/comparison';
-import { baseSettingsOf, changesFor, checkDesign } from '../../../../analysis/comparison/designs';
-import { checkSettings } from '../../../../lab/settings/validate-settings';
+} from '#simulator/analysis/comparison/comparison.ts';
+import { baseSettingsOf, changesFor, checkDesign } from '#simulator/analysis/comparison/designs.ts';
+import { checkSettings } from '#simulator/lab/settings/validate-settings.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';

@@ -1,14 +1,14 @@
 // Designs as rows: each has its plot and its figures. All plots share their scales.
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
-import type { DesignSummary, Summary } from '../../../../analysis/comparison/report';
-import type { Measurement } from '../../../../analysis/comparison/run-design';
-import { labTime } from '../../../../base/ids';
-import { datacenterText, sidesText } from '../../../../trace/story/statements/traffic-text';
-import { labTimeText } from '../../../../trace/text/units';
-import type { MarkKind, TrafficMark } from '../../../../trace/views/views';
+import { labTime } from '#base/ids.ts';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
+import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '#simulator/analysis/comparison/metrics.ts';
+import type { DesignSummary, Summary } from '#simulator/analysis/comparison/report.ts';
+import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
+import { datacenterText, sidesText } from '#simulator/trace/story/statements/traffic-text.ts';
+import { labTimeText } from '#simulator/trace/text/units.ts';
+import type { MarkKind, TrafficMark } from '#simulator/trace/views/views.ts';
 import { markTitle } from '../../../format/traffic-marks';
 import { absentKinds, MarkLegend } from '../../../views/traffic/mark-legend';
 import { type PlotData, plotDataOf, type RowLayout } from '../../../views/traffic/plot-scene';

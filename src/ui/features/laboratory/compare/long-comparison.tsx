@@ -1,8 +1,8 @@
 // Asks before a comparison starts that would take very long.
 import { type ReactNode, useMemo, useState } from 'react';
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { longWorkWarning, workOfRun } from '../../../../lab/runs/replay-work';
-import { workOfScript } from '../../../../lab/scripts/script-work';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
+import { longWorkWarning, workOfRun } from '#simulator/lab/runs/replay-work.ts';
+import { workOfScript } from '#simulator/lab/scripts/script-work.ts';
 import { WorkProgress } from '../../../components/work-progress';
 
 interface LongComparisonProps {

@@ -1,11 +1,12 @@
 // Opens a design in the laboratory, at the request behind a mark, a figure or a cell.
-import { marksBehind } from '../../../../analysis/comparison/causes';
-import type { Metric } from '../../../../analysis/comparison/metrics';
-import type { Cell } from '../../../../analysis/comparison/outcomes';
-import type { Measurement } from '../../../../analysis/comparison/run-design';
-import { labTime } from '../../../../base/ids';
-import { endOfRun, type Run } from '../../../../lab/runs/run-file';
-import type { TrafficMark } from '../../../../trace/views/views';
+
+import { labTime } from '#base/ids.ts';
+import { marksBehind } from '#simulator/analysis/comparison/causes.ts';
+import type { Metric } from '#simulator/analysis/comparison/metrics.ts';
+import type { Cell } from '#simulator/analysis/comparison/outcomes.ts';
+import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
+import { endOfRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { navigate } from '../../../browser/address';
 import { DESIGN_ROUTE, isDesignRoute } from '../../../state/routes';
 import { closeRun, setRunRoute, useRuns } from '../../../state/runs';

@@ -1,9 +1,9 @@
 // A short, hand-made run as a table: a line for each request or fault, and a column for each design.
 
 import { useState } from 'react';
-import { basisText, figureText, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
-import { type Cell, type OutcomeLine, outcomeLines } from '../../../../analysis/comparison/outcomes';
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
+import { basisText, figureText, NOT_MEASURED, rangeText } from '#simulator/analysis/comparison/metrics.ts';
+import { type Cell, type OutcomeLine, outcomeLines } from '#simulator/analysis/comparison/outcomes.ts';
 import { Button } from '../../../components/button';
 import { useScreen } from '../../../session/use-screen';
 import { DesignCard, Omissions } from './design-card';

@@ -4,10 +4,10 @@ import {
   LINK_PARAMETER,
   seedsOf,
   serialiseComparison,
-} from '../../../../analysis/comparison/comparison';
-import { summarise } from '../../../../analysis/comparison/report';
-import { comparisonCsv } from '../../../../interop/exporters/comparison-csv';
-import { encodeLinkParameter } from '../../../../lab/runs/run-link';
+} from '#simulator/analysis/comparison/comparison.ts';
+import { summarise } from '#simulator/analysis/comparison/report.ts';
+import { comparisonCsv } from '#simulator/interop/exporters/comparison-csv.ts';
+import { encodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import { saveTextFile } from '../../../browser/text-files';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

@@ -1,9 +1,9 @@
 // The results of the displayed comparison.
 import { useMemo } from 'react';
-import { type Comparison, seedsOf } from '../../../../analysis/comparison/comparison';
-import { type DesignResult, resultOf } from '../../../../analysis/comparison/report';
-import type { Measurement } from '../../../../analysis/comparison/run-design';
-import { jobsFor } from '../../../../course/design/design-pool';
+import { jobsFor } from '#course/design/design-pool.ts';
+import { type Comparison, seedsOf } from '#simulator/analysis/comparison/comparison.ts';
+import { type DesignResult, resultOf } from '#simulator/analysis/comparison/report.ts';
+import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
 import { type Runs, useDesignRuns } from '../../course/designs/use-design-runs';
 
 export interface RowResult extends DesignResult {

@@ -1,6 +1,6 @@
 // Dialog for setting a node's clock skew and disk latency, to demonstrate last-write-wins and slow replicas.
 import { useState } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled } from '../../../components/fields';

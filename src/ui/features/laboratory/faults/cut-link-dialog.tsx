@@ -1,6 +1,6 @@
 // Dialog for cutting or healing a link by choosing its endpoints: the keyboard alternative to clicking it.
 import { useState } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useView } from '../../../context/lab-context';

@@ -1,8 +1,8 @@
 // Selects one or several nodes: with a button for each, or in a large cluster by typing their names.
 import { ToggleGroup } from 'radix-ui';
 import { useState } from 'react';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
 import { Input, Labelled } from '../../../components/fields';
 import { NodeName } from '../../../components/node-name';
 import { findNodes } from '../../../views/grid/find-nodes';

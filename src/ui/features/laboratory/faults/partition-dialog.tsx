@@ -1,13 +1,13 @@
 // Dialog for creating a partition by selecting one side: the keyboard and touch alternative to the ring's lasso.
 
 import { useState } from 'react';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { preferenceListOf } from '../../../../lab/settings/ring-queries';
-import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView } from '../../../../trace/views/views';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';

@@ -1,9 +1,9 @@
 // Previews the keys and values in a file before importing them.
 
 import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { countOf } from '../../../../base/text/count-of';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import { thrownMessage } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import {
   describeLayout,
   type Entry,
@@ -11,10 +11,10 @@ import {
   type NumberFormat,
   type ParsedData,
   type SkippedEntry,
-} from '../../../../interop/data/data-file';
-import { type PutReport, putEntries } from '../../../../interop/data/put-entries';
-import { readDataInWorker } from '../../../../interop/files/files-client';
-import type { PlainValue } from '../../../../lab/api/lab-api';
+} from '#simulator/interop/data/data-file.ts';
+import { type PutReport, putEntries } from '#simulator/interop/data/put-entries.ts';
+import { readDataInWorker } from '#simulator/interop/files/files-client.ts';
+import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { Announced } from '../../../announcer/announced';
 import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';

@@ -1,5 +1,5 @@
 // Recursively reads the files of a dropped folder.
-import { checkFileSize } from '../../../../interop/data/data-file';
+import { checkFileSize } from '#simulator/interop/data/data-file.ts';
 import { type DroppedItems, listDirectory } from '../../../browser/dropped-items';
 
 type NamedFile = [path: string, bytes: Uint8Array];

@@ -1,5 +1,5 @@
 // Reopens the selected file in a format that the user chooses.
-import { INPUT_FORMATS, type InputFormat } from '../../../../interop/files/input-formats';
+import { INPUT_FORMATS, type InputFormat } from '#simulator/interop/files/input-formats.ts';
 import { Labelled, Select } from '../../../components/fields';
 import { reopenFile } from './open-files';
 import { useSelectedFile } from './selected-file';

@@ -1,18 +1,18 @@
 // Shows an imported log or history as a space-time diagram. A history also gets a linearizability verdict.
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { countOf } from '../../../../base/text/count-of';
-import { truncateMiddle } from '../../../../base/text/truncate';
-import { checkHistoryInWorker, minimiseInWorker } from '../../../../interop/files/files-client';
-import type { HistoryVerdict } from '../../../../interop/histories/check-history';
-import type { HistoryFile } from '../../../../interop/histories/history-file';
+import { thrownMessage } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { checkHistoryInWorker, minimiseInWorker } from '#simulator/interop/files/files-client.ts';
+import type { HistoryVerdict } from '#simulator/interop/histories/check-history.ts';
+import type { HistoryFile } from '#simulator/interop/histories/history-file.ts';
 import {
   DEFAULT_BUDGET_SECONDS,
   describeMinimisation,
   type Minimisation,
   runMinimisation,
-} from '../../../../interop/histories/minimisation';
-import { filterRows, type SpaceTime } from '../../../../interop/histories/space-time';
+} from '#simulator/interop/histories/minimisation.ts';
+import { filterRows, type SpaceTime } from '#simulator/interop/histories/space-time.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox, Input, Labelled, Select } from '../../../components/fields';

@@ -1,7 +1,7 @@
 // The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
 
 import { useEffect, useState } from 'react';
-import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../../interop/data/data-file';
+import { MAX_DATA_MIB, MAX_ENTRIES } from '#simulator/interop/data/data-file.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { EncodingField } from '../../../components/encoding-field';

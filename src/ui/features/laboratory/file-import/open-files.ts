@@ -1,13 +1,13 @@
 // Opens a file according to its detected type. Runs, scripts, lessons and exercise results open alongside the main cluster; data
 // opens in the import dialog, and a conflict in the debugger. Errors appear as toasts and leave the page unchanged.
 
-import { LabError, thrownMessage } from '../../../../base/lab-error';
-import { startNarrator } from '../../../../course/lessons/narration-client';
-import { checkFileSize } from '../../../../interop/data/data-file';
-import type { FileContent } from '../../../../interop/files/detect-file';
-import { openFileInWorker, terminateFileWorker } from '../../../../interop/files/files-client';
-import type { OpenOptions } from '../../../../interop/files/input-formats';
-import { parseRun } from '../../../../lab/runs/run-file';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { startNarrator } from '#course/lessons/narration-client.ts';
+import { checkFileSize } from '#simulator/interop/data/data-file.ts';
+import type { FileContent } from '#simulator/interop/files/detect-file.ts';
+import { openFileInWorker, terminateFileWorker } from '#simulator/interop/files/files-client.ts';
+import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
+import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import { currentHash, navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import type { DroppedItems } from '../../../browser/dropped-items';

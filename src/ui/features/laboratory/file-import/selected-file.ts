@@ -1,8 +1,8 @@
 // Holds the file being imported until the import dialog closes.
 import { create } from 'zustand';
-import type { FileContent } from '../../../../interop/files/detect-file';
-import type { OpenedFile } from '../../../../interop/files/files.worker';
-import type { OpenOptions } from '../../../../interop/files/input-formats';
+import type { FileContent } from '#simulator/interop/files/detect-file.ts';
+import type { OpenedFile } from '#simulator/interop/files/files.worker.ts';
+import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
 
 export interface SelectedFile {
   readonly name: string;

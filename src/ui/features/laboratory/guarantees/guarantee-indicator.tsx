@@ -1,8 +1,8 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
 
-import { countOf } from '../../../../base/text/count-of';
-import type { GuaranteeState } from '../../../../checks/guarantee-status';
-import type { WriteFate } from '../../../../trace/facts/write-fate';
+import { countOf } from '#base/text/count-of.ts';
+import type { GuaranteeState } from '#simulator/checks/guarantee-status.ts';
+import type { WriteFate } from '#simulator/trace/facts/write-fate.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { Popover } from '../../../components/popover';
 import { useGuarantees, useViewSelector } from '../../../context/lab-context';

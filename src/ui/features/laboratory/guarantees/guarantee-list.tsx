@@ -2,10 +2,10 @@
 
 import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, TriangleAlert, X } from 'lucide-react';
 import { useMemo } from 'react';
-import type { GuaranteeState } from '../../../../checks/guarantee-status';
-import { lostWrites, type WriteFate } from '../../../../trace/facts/write-fate';
-import { byLabelledName, fateText } from '../../../../trace/story/fate-text';
-import { shortKey } from '../../../../trace/text/short-value';
+import type { GuaranteeState } from '#simulator/checks/guarantee-status.ts';
+import { lostWrites, type WriteFate } from '#simulator/trace/facts/write-fate.ts';
+import { byLabelledName, fateText } from '#simulator/trace/story/fate-text.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useGuarantees, useLab, useViewSelector, useViewSource } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { showTab, useUiStore } from '../../../state/ui-store';

@@ -1,6 +1,6 @@
 // The legend of the Overview. Its samples are drawn by the code that draws the view.
-import { nodeId } from '../../../../base/ids';
-import type { MessageKind } from '../../../../trace/events/event';
+import { nodeId } from '#base/ids.ts';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
 import { Heading } from '../../../components/heading';
 import { beginDrawing } from '../../../views/common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../../views/common/message-styles';

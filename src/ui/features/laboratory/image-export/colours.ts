@@ -1,5 +1,5 @@
 // Converts CSS colours to hex, because many SVG editors cannot read `color(srgb …)` or `oklch(…)`.
-import { getOrInsert } from '../../../../base/collections';
+import { getOrInsert } from '#base/collections.ts';
 
 /** `hex` is `#rrggbb`, and `alpha` ranges from 0 to 1. */
 export interface HexColour {

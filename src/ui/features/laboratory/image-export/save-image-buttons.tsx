@@ -1,6 +1,6 @@
 // Buttons that save a diagram as SVG or PNG.
 
-import { thrownMessage } from '../../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';

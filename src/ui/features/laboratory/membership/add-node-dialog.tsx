@@ -1,11 +1,11 @@
 // Dialog for adding a node or replacing the selected one. Previews the share of keys that would move.
 import { type FormEvent, useId, useState } from 'react';
-import { type NodeId, nodeId } from '../../../../base/ids';
-import type { AddNodeOptions } from '../../../../lab/api/lab-api';
-import { NODE_NAME } from '../../../../lab/settings/ring-queries';
-import { isResponsive } from '../../../../trace/facts/faults';
-import { nodesText } from '../../../../trace/story/statements/wording';
-import type { ClusterView } from '../../../../trace/views/views';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import type { AddNodeOptions } from '#simulator/lab/api/lab-api.ts';
+import { NODE_NAME } from '#simulator/lab/settings/ring-queries.ts';
+import { isResponsive } from '#simulator/trace/facts/faults.ts';
+import { nodesText } from '#simulator/trace/story/statements/wording.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';

@@ -1,7 +1,7 @@
 // Confirms the removal of a node and previews the share of keys that would move.
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useView } from '../../../context/lab-context';

@@ -1,8 +1,8 @@
 // Describes a blocked or queued ring change.
 
-import { usFromMs } from '../../../../base/ids';
-import { ringWaitCause } from '../../../../trace/facts/ring-wait';
-import { ringWaitCauseText } from '../../../../trace/text/ring-text';
+import { usFromMs } from '#base/ids.ts';
+import { ringWaitCause } from '#simulator/trace/facts/ring-wait.ts';
+import { ringWaitCauseText } from '#simulator/trace/text/ring-text.ts';
 import { useLab, useView } from '../../../context/lab-context';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 

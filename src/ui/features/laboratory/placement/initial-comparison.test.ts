@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { comparePlacements } from '../../../../analysis/placement/compare-placements';
-import { create } from '../../../../lab/node-lab';
+import { comparePlacements } from '#simulator/analysis/placement/compare-placements.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { initialComparison } from './initial-comparison';
 
 it('the placement comparison initially shows the cluster’s last join or removal', async () => {

@@ -1,7 +1,7 @@
 // Picks the change that the placement comparison opens with: the cluster's latest ring change, or else adding a node.
-import type { PlacementStep } from '../../../../analysis/placement/hypothetical-cluster';
-import type { NodeSettings, RingChange, Settings } from '../../../../trace/events/event';
-import type { RingView } from '../../../../trace/views/views';
+import type { PlacementStep } from '#simulator/analysis/placement/hypothetical-cluster.ts';
+import type { NodeSettings, RingChange, Settings } from '#simulator/trace/events/event.ts';
+import type { RingView } from '#simulator/trace/views/views.ts';
 
 export interface InitialComparison {
   readonly nodes: readonly NodeSettings[];

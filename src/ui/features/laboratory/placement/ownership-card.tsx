@@ -1,8 +1,8 @@
 // Card that explains which nodes own the selected key or range, and why.
 import { X } from 'lucide-react';
-import { ownershipOf } from '../../../../analysis/placement/ownership';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { shortKey } from '../../../../trace/text/short-value';
+import { ownershipOf } from '#simulator/analysis/placement/ownership.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';

@@ -1,9 +1,9 @@
 // Explains how the preference list of a key or range is derived.
 
-import type { Ownership } from '../../../../analysis/placement/ownership';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import type { Ring } from '../../../../lab/settings/ring-queries';
-import type { Settings } from '../../../../trace/events/event';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { Ownership } from '#simulator/analysis/placement/ownership.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { tokenLabel } from '../../../views/picture/geometry/token-text';
 
 /** Explains how the replicas were chosen. `token` is the key's hash, or undefined to explain a whole range. */

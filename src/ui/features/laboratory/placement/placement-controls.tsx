@@ -4,7 +4,7 @@ import {
   type HypotheticalCluster,
   MAX_HYPOTHETICAL_NODES,
   type PlacementStep,
-} from '../../../../analysis/placement/hypothetical-cluster';
+} from '#simulator/analysis/placement/hypothetical-cluster.ts';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';

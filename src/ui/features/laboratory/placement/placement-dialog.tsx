@@ -5,13 +5,13 @@ import {
   comparePlacements,
   type PlacementComparison,
   type PlacementStats,
-} from '../../../../analysis/placement/compare-placements';
+} from '#simulator/analysis/placement/compare-placements.ts';
 import {
   MAX_HYPOTHETICAL_NODES,
   MAX_PLACED_KEYS,
   type PlacementStart,
   type PlacementStep,
-} from '../../../../analysis/placement/hypothetical-cluster';
+} from '#simulator/analysis/placement/hypothetical-cluster.ts';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab, useView } from '../../../context/lab-context';

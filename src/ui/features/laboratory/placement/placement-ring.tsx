@@ -1,8 +1,8 @@
 // Draws the ring of one placement strategy. The outer band shows who owns each range. Keys are dots, and moved keys are
 // darker and nearer the centre. Modulo has no ranges, so its band has one stroke per key in the owner's colour.
 
-import type { PlacedKey, PlacementStats } from '../../../../analysis/placement/compare-placements';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
+import type { PlacedKey, PlacementStats } from '#simulator/analysis/placement/compare-placements.ts';
 import { nodeColour } from '../../../format/node-colours';
 import { RingBand } from '../../../views/network/band/ring-band';
 import { angleOf, pointAtAngle, type RingLayout, rangeArcs } from '../../../views/picture/geometry/ring-geometry';

@@ -1,7 +1,8 @@
 // Text for the placement comparison.
-import type { PlacementComparison, PlacementStats } from '../../../../analysis/placement/compare-placements';
-import type { PlacementStep } from '../../../../analysis/placement/hypothetical-cluster';
-import { countOf } from '../../../../base/text/count-of';
+
+import { countOf } from '#base/text/count-of.ts';
+import type { PlacementComparison, PlacementStats } from '#simulator/analysis/placement/compare-placements.ts';
+import type { PlacementStep } from '#simulator/analysis/placement/hypothetical-cluster.ts';
 
 export function placementTitle({ placement, ring }: PlacementStats, { cluster }: PlacementComparison): string {
   switch (placement) {

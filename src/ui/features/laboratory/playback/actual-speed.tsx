@@ -1,6 +1,6 @@
 // The measured speed of a large cluster, which a computer may not be able to run as fast as was chosen.
 import { useEffect, useState } from 'react';
-import { isAutoSpeed } from '../../../../lab/playback/replay-pace';
+import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 
 const MIN_SHOWN = 0.01;

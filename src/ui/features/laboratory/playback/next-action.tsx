@@ -1,7 +1,7 @@
 // Says which action is waiting and what for. While the clock is stopped, it offers not to wait.
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { PAUSED_TOAST } from '../../../actions/playback-actions';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { toast } from '../../../browser/toast';

@@ -1,7 +1,7 @@
 // The player below the stage: playback buttons, the caption, a scrubber, and the menu of runs.
 
 import type { ReactNode } from 'react';
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
 import { useNarration } from '../../../context/use-narration';

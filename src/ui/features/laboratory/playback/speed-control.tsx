@@ -1,7 +1,7 @@
 // Opens the player's options: speed, Every step and Wait.
 
 import { ChevronUp, Hourglass } from 'lucide-react';
-import { isLargeCluster } from '../../../../base/cluster-size';
+import { isLargeCluster } from '#base/cluster-size.ts';
 import { lazyComponent, prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { Popover } from '../../../components/popover';

@@ -1,5 +1,5 @@
-import type { Speed } from '../../../../lab/api/lab-api';
-import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
+import type { Speed } from '#simulator/lab/api/lab-api.ts';
+import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';
 import { useActions, useViewSelector } from '../../../context/lab-context';

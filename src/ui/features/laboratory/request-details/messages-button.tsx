@@ -1,5 +1,5 @@
 // Link that opens the Messages view at a request.
-import type { RequestId } from '../../../../base/ids';
+import type { RequestId } from '#base/ids.ts';
 import { Button } from '../../../components/button';
 import { useShows } from '../../../session/use-screen';
 import { showTab, useUiStore } from '../../../state/ui-store';

@@ -1,7 +1,7 @@
 // A request's replicas and fallbacks, one row each, with their role and response.
 
-import { quorumOptionsText } from '../../../../trace/text/shared-text';
-import type { RequestView } from '../../../../trace/views/views';
+import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { NodeName } from '../../../components/node-name';
 import { failoverText, replicaRows } from '../../../selectors/request-summary';
 import { TONE_CLASSES } from './tone-classes';

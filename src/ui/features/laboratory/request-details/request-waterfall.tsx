@@ -1,8 +1,8 @@
 // The sequence diagram of one request up to the playhead, spaced by time, with its disk accesses.
 
 import { useMemo } from 'react';
-import { StoryEvents } from '../../../../trace/log/story-events';
-import type { RequestView } from '../../../../trace/views/views';
+import { StoryEvents } from '#simulator/trace/log/story-events.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView, useViewSource } from '../../../context/lab-context';
 import { useHiddenParts } from '../../../session/use-screen';

@@ -1,6 +1,6 @@
 // Chooses the consistency level of the next requests and of the traffic, in a cluster with regions.
-import { errorMessageOf } from '../../../../base/lab-error';
-import { checkQuorum } from '../../../../lab/settings/quorum-queries';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { checkQuorum } from '#simulator/lab/settings/quorum-queries.ts';
 import { Select } from '../../../components/fields';
 import { useActions, useLab } from '../../../context/lab-context';
 import { datacenterNames, REGION_LEVELS } from '../../../selectors/datacenters';

@@ -1,8 +1,8 @@
 // Selects the R, W, PR and PW of requests, and shows why the cluster would reject a choice.
 
-import { errorMessageOf } from '../../../../base/lab-error';
-import { checkQuorum, QUORUM_NAMES, quorumField } from '../../../../lab/settings/quorum-queries';
-import type { QuorumLevel, QuorumOptions, Settings } from '../../../../trace/events/event';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { checkQuorum, QUORUM_NAMES, quorumField } from '#simulator/lab/settings/quorum-queries.ts';
+import type { QuorumLevel, QuorumOptions, Settings } from '#simulator/trace/events/event.ts';
 import { Alert } from '../../../components/alert';
 import { Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';

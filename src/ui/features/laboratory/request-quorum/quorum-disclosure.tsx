@@ -2,7 +2,7 @@
 
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import { quorumOptionsText } from '../../../../trace/text/shared-text';
+import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useAllows } from '../../../session/use-screen';
 import type { LevelFieldsProps } from './level-fields';

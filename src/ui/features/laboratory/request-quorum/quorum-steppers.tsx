@@ -1,7 +1,7 @@
 // The header's steppers for the R and W of the next requests.
 import { Minus, Plus } from 'lucide-react';
-import { errorMessageOf } from '../../../../base/lab-error';
-import { checkQuorum } from '../../../../lab/settings/quorum-queries';
+import { errorMessageOf } from '#base/lab-error.ts';
+import { checkQuorum } from '#simulator/lab/settings/quorum-queries.ts';
 import { announce } from '../../../announcer/announcer';
 import { IconButton } from '../../../components/icon-button';
 import { useLab } from '../../../context/lab-context';

@@ -1,12 +1,12 @@
 // Keeps every branch or opened run that has commands or a name of its own, or has lost its parent, among the saved runs.
-import { addTime, labTime } from '../../../../base/ids';
-import { thrownMessage } from '../../../../base/lab-error';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { onPageHidden } from '../../../../lab/browser-session/page-hidden';
-import type { Run } from '../../../../lab/runs/run-file';
-import { buildThumbnail } from '../../../../lab/runs/run-thumbnail';
-import { type AutosaveRecord, autosaveRun } from '../../../../lab/runs/saved-runs';
-import type { LabEvent } from '../../../../trace/events/event';
+import { addTime, labTime } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { buildThumbnail } from '#simulator/lab/runs/run-thumbnail.ts';
+import { type AutosaveRecord, autosaveRun } from '#simulator/lab/runs/saved-runs.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { setUnsaved } from '../../../browser/unsaved-work';
 import { requestPersistence } from '../../../state/persistent-storage';
 import {

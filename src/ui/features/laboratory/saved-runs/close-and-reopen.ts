@@ -1,7 +1,7 @@
 // Closes runs without losing their commands, and opens them again.
-import type { Run } from '../../../../lab/runs/run-file';
-import { serialiseRun } from '../../../../lab/runs/run-file';
-import { loadSavedRun, type SavedRun } from '../../../../lab/runs/saved-runs';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { serialiseRun } from '#simulator/lab/runs/run-file.ts';
+import { loadSavedRun, type SavedRun } from '#simulator/lab/runs/saved-runs.ts';
 import { saveJson } from '../../../browser/download';
 import { ask } from '../../../browser/question-toast';
 import { toast, withErrorToast } from '../../../browser/toast';

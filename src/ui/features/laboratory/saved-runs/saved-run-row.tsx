@@ -1,8 +1,8 @@
 // One saved run: thumbnail, name, duration and save date.
 import { EllipsisVertical } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import type { ThumbnailData } from '../../../../lab/runs/run-thumbnail';
-import type { SavedRun } from '../../../../lab/runs/saved-runs';
+import type { ThumbnailData } from '#simulator/lab/runs/run-thumbnail.ts';
+import type { SavedRun } from '#simulator/lab/runs/saved-runs.ts';
 import { Button } from '../../../components/button';
 import { Input } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';

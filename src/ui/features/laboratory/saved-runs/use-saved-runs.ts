@@ -1,14 +1,14 @@
 // The list of saved runs, reloaded after each change.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { parseRun, serialiseRun } from '../../../../lab/runs/run-file';
+import { thrownMessage } from '#base/lab-error.ts';
+import { parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import {
   deleteSavedRun,
   listSavedRuns,
   renameSavedRun,
   type SavedRun,
   savedRunText,
-} from '../../../../lab/runs/saved-runs';
+} from '#simulator/lab/runs/saved-runs.ts';
 import { saveJson } from '../../../browser/download';
 import { withErrorToast } from '../../../browser/toast';
 import { requestPersistence } from '../../../state/persistent-storage';

@@ -1,6 +1,6 @@
 // Converts between the new-cluster form's values and a cluster config.
-import { pageTokensPerNode } from '../../../../lab/settings/page-tokens';
-import type { Settings } from '../../../../trace/events/event';
+import { pageTokensPerNode } from '#simulator/lab/settings/page-tokens.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import type { ConfigInput } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { type Setting, settingValue } from './setting';

@@ -1,14 +1,14 @@
 // Dialog for creating a cluster. Its settings, seed and executor cannot change afterwards.
 
 import { type FormEvent, useEffect, useState } from 'react';
-import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '../../../../base/cluster-size';
-import { thrownMessage } from '../../../../base/lab-error';
-import { countOf } from '../../../../base/text/count-of';
-import type { ExecutorName } from '../../../../lab/api/lab-api';
-import { isStandIn, standInReasonOf } from '../../../../lab/browser-session/page-lab';
-import { pageTokensPerNode } from '../../../../lab/settings/page-tokens';
-import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
-import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
+import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '#base/cluster-size.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
+import { isStandIn, standInReasonOf } from '#simulator/lab/browser-session/page-lab.ts';
+import { pageTokensPerNode } from '#simulator/lab/settings/page-tokens.ts';
+import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { checkSettings, defaultSettings } from '#simulator/lab/settings/validate-settings.ts';
 import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

@@ -1,5 +1,5 @@
 // Types and helpers for a setting's UI metadata: label, description and allowed values.
-import type { Settings } from '../../../../trace/events/event';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { bytesText, durationText } from '../../../format/numbers';
 
 interface SettingBase {

@@ -1,7 +1,7 @@
 // Labels and descriptions of all cluster settings, for the new-cluster form and the settings dialog. Their bounds come
 // from the schema.
-import { settingBounds } from '../../../../lab/settings/validate-settings';
-import { designName } from '../../../../trace/text/shared-text';
+import { settingBounds } from '#simulator/lab/settings/validate-settings.ts';
+import { designName } from '#simulator/trace/text/shared-text.ts';
 import type { ChoiceSetting, NumberSetting, SettingGroup, SwitchSetting } from './setting';
 
 type Extras = Partial<Pick<NumberSetting, 'unit' | 'atMost' | 'whenEmpty'>>;

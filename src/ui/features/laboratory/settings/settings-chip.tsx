@@ -1,6 +1,6 @@
 // One-line summary of the settings and node count. Opens the settings dialog.
 
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { useLab } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { summarizeSettings } from '../../../format/settings-summary';

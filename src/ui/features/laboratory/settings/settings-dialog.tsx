@@ -1,8 +1,8 @@
 // Lists the running cluster's settings. They are read-only so that the run stays reproducible.
 
 import { Lock } from 'lucide-react';
-import { countOf } from '../../../../base/text/count-of';
-import type { Settings } from '../../../../trace/events/event';
+import { countOf } from '#base/text/count-of.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { copyText } from '../../../browser/clipboard';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { THREE_REGIONS, TWO_REGIONS } from '../../../../lab/settings/region-presets';
-import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
+import { THREE_REGIONS, TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { checkSettings, defaultSettings } from '#simulator/lab/settings/validate-settings.ts';
 import { configFromForm, resizedNodes, toFormValues, toNodeFormValues } from './cluster-form';
 import { isInRange, rangeText, settingValue, valueText } from './setting';
 import { SETTING_GROUPS } from './settings-catalogue';

@@ -1,8 +1,8 @@
 // The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
 
 import { type ReactNode, useEffect, useId } from 'react';
-import { MAX_CLUSTER_NODES } from '../../../../base/cluster-size';
-import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
+import { MAX_CLUSTER_NODES } from '#base/cluster-size.ts';
+import type { SettingsCheck } from '#simulator/lab/settings/validate-settings.ts';
 import { Button } from '../../../components/button';
 import { Input, Select, TextArea } from '../../../components/fields';
 import { Heading } from '../../../components/heading';

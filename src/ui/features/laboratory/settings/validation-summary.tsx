@@ -1,6 +1,6 @@
 // Live validation of the settings form: shows the errors, or a summary of the resulting cluster.
 
-import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
+import type { SettingsCheck } from '#simulator/lab/settings/validate-settings.ts';
 import { ScrollRegion } from '../../../components/scroll-region';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { withFormLabels } from './validation-text';

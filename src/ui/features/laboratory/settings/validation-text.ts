@@ -1,5 +1,5 @@
 // Rewrites the lab's validation errors to use form labels instead of config names.
-import { ConfigError, type ConfigProblem, type SettingsCheck } from '../../../../lab/settings/validate-settings';
+import { ConfigError, type ConfigProblem, type SettingsCheck } from '#simulator/lab/settings/validate-settings.ts';
 import { INTER_DC_SETTINGS, SETTING_GROUPS } from './settings-catalogue';
 
 const ALL = SETTING_GROUPS.flatMap((group) => group.settings).concat(INTER_DC_SETTINGS);

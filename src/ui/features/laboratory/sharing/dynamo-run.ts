@@ -1,5 +1,5 @@
 // The run of Figure 3 in the Dynamo paper (§4.4): two writes at A, one each at B and C, and their reconciliation at A.
-import { validateRun } from '../../../../lab/runs/run-file';
+import { validateRun } from '#simulator/lab/runs/run-file.ts';
 import { openSharedRun } from './shared-view-state';
 
 const KEY = 'cart';

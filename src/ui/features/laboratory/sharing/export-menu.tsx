@@ -2,12 +2,12 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
-import { type ExportGaps, findExportGaps } from '../../../../interop/exporters/export-gaps';
-import { EXPORT_FORMATS, EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
-import { exportKeysInWorker } from '../../../../interop/files/files-client';
-import type { LabEvent } from '../../../../trace/events/event';
-import { momentText } from '../../../../trace/text/units';
+import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '#simulator/interop/data/key-export.ts';
+import { type ExportGaps, findExportGaps } from '#simulator/interop/exporters/export-gaps.ts';
+import { EXPORT_FORMATS, EXPORTERS, type ExportFormat, exportTrace } from '#simulator/interop/exporters/exporters.ts';
+import { exportKeysInWorker } from '#simulator/interop/files/files-client.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { momentText } from '#simulator/trace/text/units.ts';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { download } from '../../../browser/download';
 import { withErrorToast } from '../../../browser/toast';

@@ -1,7 +1,7 @@
 // Dialog for sharing a lesson as a link, an embed or a file.
 
 import { type ReactNode, useState } from 'react';
-import { tryParseJson } from '../../../../base/text/json-text';
+import { tryParseJson } from '#base/text/json-text.ts';
 import { pageUrl } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { Button } from '../../../components/button';

@@ -1,8 +1,8 @@
 // What the player says about a shared run as a whole: its length before it plays, and its summary at the end.
 import { useState } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
-import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
+import { countOf } from '#base/text/count-of.ts';
+import { MESSAGE_SECONDS, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
+import { runSummaryText, summariseRun } from '#simulator/trace/headlines/run-summary.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab, useStatus, useViewSelector } from '../../../context/lab-context';

@@ -1,9 +1,9 @@
 // Default names, file names and share links for runs.
 
-import { thrownMessage } from '../../../../base/lab-error';
-import { loopbackWarning } from '../../../../base/loopback-warning';
-import type { Run } from '../../../../lab/runs/run-file';
-import { encodeLessonLink, encodeRunLink } from '../../../../lab/runs/run-link';
+import { thrownMessage } from '#base/lab-error.ts';
+import { loopbackWarning } from '#base/loopback-warning.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import { encodeLessonLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { pageUrl } from '../../../browser/address';
 import { toFileName } from '../../../format/file-name';
 

@@ -1,9 +1,9 @@
 // Dialog for sharing the displayed lesson or run as a link, file, embed or picture, or saving the run in this browser.
 
 import { type ReactNode, useState } from 'react';
-import { STAGE_NAMES, STAGES } from '../../../../base/view-names';
-import { type Run, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
-import { saveRun } from '../../../../lab/runs/saved-runs';
+import { STAGE_NAMES, STAGES } from '#base/view-names.ts';
+import { type Run, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { saveRun } from '#simulator/lab/runs/saved-runs.ts';
 import { pageUrl } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { showError } from '../../../browser/toast';

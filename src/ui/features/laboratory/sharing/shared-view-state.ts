@@ -1,7 +1,7 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
 
-import { parseMechanism, parseStage } from '../../../../base/view-names';
-import type { Run } from '../../../../lab/runs/run-file';
+import { parseMechanism, parseStage } from '#base/view-names.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { presentRecording } from '../../../playback/rerun-playback';
 import { holdClock } from '../../../playback/store';
 import { withKey } from '../../../state/client-form';

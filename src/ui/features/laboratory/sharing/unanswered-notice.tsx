@@ -1,6 +1,6 @@
 // Warns that a shared run ends before a request does, and offers to run on.
 import { useState } from 'react';
-import type { RequestRecord } from '../../../../trace/views/views';
+import type { RequestRecord } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
 import { usePage } from '../../../context/page-context';

@@ -1,13 +1,13 @@
 // Serialises the displayed run when the calling dialog opens, and again after it has been run on.
 
 import { useCallback, useEffect, useState } from 'react';
-import { nodeId } from '../../../../base/ids';
-import { thrownMessage } from '../../../../base/lab-error';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import type { Run, ViewChange } from '../../../../lab/runs/run-file';
-import { buildThumbnail, type ThumbnailData } from '../../../../lab/runs/run-thumbnail';
-import type { ClusterView, RequestRecord } from '../../../../trace/views/views';
+import { nodeId } from '#base/ids.ts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Run, ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { buildThumbnail, type ThumbnailData } from '#simulator/lab/runs/run-thumbnail.ts';
+import type { ClusterView, RequestRecord } from '#simulator/trace/views/views.ts';
 import { useLab } from '../../../context/lab-context';
 import { capturePageRun } from '../../../playback/capture';
 import { captureViewState } from '../../../state/ui-store';

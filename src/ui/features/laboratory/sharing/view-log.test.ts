@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import type { Stage } from '../../../../base/view-names';
-import { create } from '../../../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import type { Stage } from '#base/view-names.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { changeRun, type OpenRun, setMainLab, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { resetStores } from '../../../testing/resettable-stores';

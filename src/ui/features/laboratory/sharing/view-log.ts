@@ -1,9 +1,9 @@
 // Records which view the user had open in each run, and from when, so that a shared run and its slides can show the same.
-import { getOrInsert } from '../../../../base/collections';
-import { labTime } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../../../lab/runs/run-file';
-import { WatchedLab } from '../../../../lab/tabs/watched-lab';
+import { getOrInsert } from '#base/collections.ts';
+import { labTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '#simulator/lab/runs/run-file.ts';
+import { WatchedLab } from '#simulator/lab/tabs/watched-lab.ts';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { recordedViewOf } from '../../../playback/narrated';
 import { playbackOf } from '../../../playback/store';

@@ -1,11 +1,11 @@
 // The event log, newest last. Clicking an event seeks to it and selects its node.
 import { ToggleGroup } from 'radix-ui';
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
-import { nodeId } from '../../../../base/ids';
-import { LAB, type LabEvent } from '../../../../trace/events/event';
-import { EVENT_CLASS_NAMES, EVENT_CLASSES, type Severity, severityOf } from '../../../../trace/events/event-class';
-import { EventFeed } from '../../../../trace/log/event-feed';
-import { describeEvent } from '../../../../trace/text/describe-event';
+import { nodeId } from '#base/ids.ts';
+import { LAB, type LabEvent } from '#simulator/trace/events/event.ts';
+import { EVENT_CLASS_NAMES, EVENT_CLASSES, type Severity, severityOf } from '#simulator/trace/events/event-class.ts';
+import { EventFeed } from '#simulator/trace/log/event-feed.ts';
+import { describeEvent } from '#simulator/trace/text/describe-event.ts';
 import { NodeName } from '../../../components/node-name';
 import { useLab, useView } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';

@@ -1,8 +1,8 @@
 // Card for the selected message: type, sender, receiver, and send and delivery times.
 
-import type { MessageId } from '../../../../base/ids';
-import { LOSS_REASONS } from '../../../../trace/text/message-names';
-import type { MessageView } from '../../../../trace/views/views';
+import type { MessageId } from '#base/ids.ts';
+import { LOSS_REASONS } from '#simulator/trace/text/message-names.ts';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
 import { Button } from '../../../components/button';
 import { NodeName } from '../../../components/node-name';

@@ -1,9 +1,9 @@
 // Card for the selected node: status, stored keys, values and hints, and cut links.
 
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { isCut } from '../../../../trace/facts/faults';
-import type { ClusterView, HintView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { isCut } from '#simulator/trace/facts/faults.ts';
+import type { ClusterView, HintView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { NodeName } from '../../../components/node-name';
 import { useActions, useLab, useView } from '../../../context/lab-context';

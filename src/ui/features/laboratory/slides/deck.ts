@@ -1,9 +1,9 @@
 // A run's deck: its slides and scenes, the picture of each slide, and the slides that are ticked by default.
-import { type Mechanism, parseMechanism, parseStage, type Stage } from '../../../../base/view-names';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { endOfRun, type Run } from '../../../../lab/runs/run-file';
-import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
+import { type Mechanism, parseMechanism, parseStage, type Stage } from '#base/view-names.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { endOfRun, type Run } from '#simulator/lab/runs/run-file.ts';
+import { type Beat, keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { currentNodes } from '../../../context/nodes';
 import { figureNeededBy, figureOfCaption } from '../../../playback/figure';
 import type { Subject } from '../../../playback/playback';

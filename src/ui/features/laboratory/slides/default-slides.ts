@@ -1,8 +1,8 @@
 // Chooses the slides that a deck has by default.
 
-import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
+import { type Beat, keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { involvesSiblings, isOutcome, isSetback } from '#simulator/trace/story/step-kinds.ts';
 import { rulesOf } from '../../../views/view-table';
 import { captionsIn, isSampleWriting, isWrite, type Scene, statementsOf } from './scenes';
 import { shortenedDeck, WANTED_SLIDES } from './shortened-deck';

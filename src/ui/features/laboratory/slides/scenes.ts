@@ -1,7 +1,7 @@
-import { STAGE_NAMES, type Stage } from '../../../../base/view-names';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import type { Statement } from '../../../../trace/story/statements/statement';
-import { clientText } from '../../../../trace/story/statements/wording';
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import type { Statement } from '#simulator/trace/story/statements/statement.ts';
+import { clientText } from '#simulator/trace/story/statements/wording.ts';
 import { membershipActionOf, TOPIC_TITLES } from '../story/story-lines';
 import type { Slide } from './slide-plan';
 

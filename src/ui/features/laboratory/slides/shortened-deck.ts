@@ -1,8 +1,8 @@
 // Shortens a long deck by the slides that its argument needs least. A long argument stays whole.
 
-import { keyNamedBy } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { isOutcome, isSetback } from '../../../../trace/story/step-kinds';
+import { keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { isOutcome, isSetback } from '#simulator/trace/story/step-kinds.ts';
 import { captionsIn, isWrite, type Scene, statementsOf } from './scenes';
 import type { Slide } from './slide-plan';
 

@@ -1,6 +1,6 @@
 // One printed slide. Its size depends only on the paper's width, so it fits any paper in either orientation.
 
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { useLab } from '../../../context/lab-context';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { datacenterNames } from '../../../selectors/datacenters';

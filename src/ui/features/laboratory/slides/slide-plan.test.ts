@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import { parseScript, runScript } from '../../../../lab/scripts/script';
-import { beatsOf } from '../../../../trace/story/story';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { captionsOf } from '../story/captions';
 import { scenesOf } from './scenes';
 import { planSlides } from './slide-plan';

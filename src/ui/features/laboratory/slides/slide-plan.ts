@@ -1,15 +1,15 @@
 // Lists the slides of a run: a title page, the ring, a slide for each caption, the version graphs, and the summary.
 
-import { addTime, type LabTime } from '../../../../base/ids';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { versionId } from '../../../../trace/events/causality';
-import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
-import { shortKey } from '../../../../trace/text/short-value';
-import { countText } from '../../../../trace/text/units';
-import { versionLabel } from '../../../../trace/text/version-label';
-import type { KeyView } from '../../../../trace/views/views';
+import { addTime, type LabTime } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { runSummaryText, summariseRun } from '#simulator/trace/headlines/run-summary.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { countText } from '#simulator/trace/text/units.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { KeyView } from '#simulator/trace/views/views.ts';
 
 /** A picture shows the moment of `beat`, and only its messages. */
 export type Slide = { readonly text: string } & (

@@ -2,11 +2,11 @@
 
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import type { RequestId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import type { Stage } from '../../../../base/view-names';
-import type { Run } from '../../../../lab/runs/run-file';
-import type { Beat } from '../../../../trace/story/beat';
+import type { RequestId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { Stage } from '#base/view-names.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

@@ -1,7 +1,7 @@
 // A story line for a fault or a finding, and the parts that it shares with a request's line.
 
 import { type ReactNode, useState } from 'react';
-import type { Beat } from '../../../../trace/story/beat';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { useActions } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';

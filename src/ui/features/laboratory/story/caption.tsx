@@ -1,9 +1,9 @@
 // The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
 
-import { STAGE_NAMES, type Stage } from '../../../../base/view-names';
-import { historyProgress } from '../../../../lab/browser-session/restore-history';
-import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
-import { describeEvent } from '../../../../trace/text/describe-event';
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
+import { historyProgress } from '#simulator/lab/browser-session/restore-history.ts';
+import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { describeEvent } from '#simulator/trace/text/describe-event.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { ReplayStatus } from '../../../components/replay-status';

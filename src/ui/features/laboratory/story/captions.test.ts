@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { RequestId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import type { Beat } from '../../../../trace/story/beat';
-import { captionText } from '../../../../trace/story/captioned-beat';
-import { beatsOf } from '../../../../trace/story/story';
+import type { RequestId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { captionsOf, withBriefDetection } from './captions';
 import { Narrator } from './narrator';
 

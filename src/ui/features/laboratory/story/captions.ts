@@ -1,16 +1,16 @@
 // Turns the beats of a run into its captions. Several stories can be in progress at once, such as two clients' puts in a
 // recorded run. A caption then names the story that it is about.
-import { getOrInsert } from '../../../../base/collections';
-import type { LabTime, NodeId, RequestId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { keyMoments } from '../../../../trace/story/key-moments';
-import { putValueIn } from '../../../../trace/story/moment-text';
-import type { Statement } from '../../../../trace/story/statements/statement';
-import { agree, clientText, nodesText } from '../../../../trace/story/statements/wording';
-import type { RequestView } from '../../../../trace/views/views';
+import { getOrInsert } from '#base/collections.ts';
+import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { keyMoments } from '#simulator/trace/story/key-moments.ts';
+import { putValueIn } from '#simulator/trace/story/moment-text.ts';
+import type { Statement } from '#simulator/trace/story/statements/statement.ts';
+import { agree, clientText, nodesText } from '#simulator/trace/story/statements/wording.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import { rulesOf } from '../../../views/view-table';
 import { withHintDepartures } from './hint-departures';
 import { TOPIC_TITLES } from './story-lines';

@@ -1,6 +1,6 @@
 // The colour of a line's mark, which Story and the timeline share: its versions' colours, or red for a fault.
-import { versionId } from '../../../../trace/events/causality';
-import type { RequestView, VersionNode, VersionsView } from '../../../../trace/views/views';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import type { RequestView, VersionNode, VersionsView } from '#simulator/trace/views/views.ts';
 import { versionColourIndex, versionColours } from '../../../format/version-colours';
 import type { StoryLine } from './story-lines';
 

@@ -1,11 +1,11 @@
 // The short title of a line in Story that is not a request's. It is made from the statements of the line's beats.
-import type { NodeId } from '../../../../base/ids';
-import type { Beat } from '../../../../trace/story/beat';
-import type { Statement, StatementOfKind } from '../../../../trace/story/statements/statement';
-import { clientText } from '../../../../trace/story/statements/wording';
-import { countText } from '../../../../trace/text/units';
-import { offeredIn } from '../../../../trace/traffic/outcomes';
-import type { TrafficCounts } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { Statement, StatementOfKind } from '#simulator/trace/story/statements/statement.ts';
+import { clientText } from '#simulator/trace/story/statements/wording.ts';
+import { countText } from '#simulator/trace/text/units.ts';
+import { offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import type { TrafficCounts } from '#simulator/trace/views/views.ts';
 import { membershipActionOf, TOPIC_TITLES } from './story-lines';
 
 const MAX_SIDES_CHARACTERS = 22;

@@ -1,12 +1,12 @@
 // Adds the captions that no event of the trace marks: the keys of a compaction, and the end of a round of gossip.
 
-import { countOf } from '../../../../base/text/count-of';
-import { clientKeyOfRecord, recordKeyLabel } from '../../../../trace/headlines/record-text';
-import { entriesText } from '../../../../trace/headlines/storage-headline';
-import type { Beat } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { SMALL_PRINT } from '../../../../trace/story/sample-writes';
-import { shortKey } from '../../../../trace/text/short-value';
+import { countOf } from '#base/text/count-of.ts';
+import { clientKeyOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { entriesText } from '#simulator/trace/headlines/storage-headline.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { SMALL_PRINT } from '#simulator/trace/story/sample-writes.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { MergedKey } from '../../../views/storage/compaction-excerpt';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 

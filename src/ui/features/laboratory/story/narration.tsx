@@ -2,11 +2,11 @@
 
 import { useEffect } from 'react';
 import { shallow } from 'zustand/shallow';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import type { Tempo } from '../../../../lab/playback/lesson-tempo';
-import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
-import { endOfRun } from '../../../../lab/runs/run-file';
-import type { Beat } from '../../../../trace/story/beat';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
+import { MESSAGE_SECONDS, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
+import { endOfRun } from '#simulator/lab/runs/run-file.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { IS_EMBED } from '../../../browser/embedding';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';

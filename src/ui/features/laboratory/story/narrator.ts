@@ -1,13 +1,13 @@
 // Turns a lab's trace and a choice into captions. The page, lessons, shared runs and slides differ only in these inputs.
 
 import { shallow } from 'zustand/shallow';
-import { getOrInsert } from '../../../../base/collections';
-import type { LabTime } from '../../../../base/ids';
-import type { ViewChange } from '../../../../lab/runs/run-file';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat, BeatClass } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import type { Story, StoryFocus } from '../../../../trace/story/story';
+import { getOrInsert } from '#base/collections.ts';
+import type { LabTime } from '#base/ids.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat, BeatClass } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import type { Story, StoryFocus } from '#simulator/trace/story/story.ts';
 import type { StoryView } from '../../../playback/playback';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { isDrawnIn, rulesOf, subjectOfCaption } from '../../../views/view-table';

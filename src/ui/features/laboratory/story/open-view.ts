@@ -1,7 +1,7 @@
 // The selection as the story and the log of views both read it, so that a shared run is narrated as the live one was.
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import type { ViewChange } from '../../../../lab/runs/run-file';
-import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import type { SelectedReplicas } from '#simulator/trace/story/merkle-beats.ts';
 import { currentNodes } from '../../../context/nodes';
 import { useUiStore } from '../../../state/ui-store';
 import { rulesOf } from '../../../views/view-table';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { labTime, nodeId } from '../../../../base/ids';
-import { create } from '../../../../lab/node-lab';
-import { captureRun, parseRun, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
+import { labTime, nodeId } from '#base/ids.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { captureRun, parseRun, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
 import { writeUntil } from '../../../actions/sample-data';
 import { eventsBefore } from '../../../state/view-at';
 import { subjectOfCaption } from '../../../views/view-table';

@@ -1,13 +1,13 @@
 // The captions of a run whose views were recorded. Each part of the run is narrated as it was in the view that was open.
 
-import type { LabTime } from '../../../../base/ids';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import { parseStage, type Stage } from '../../../../base/view-names';
-import type { ViewChange } from '../../../../lab/runs/run-file';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { shortKey } from '../../../../trace/text/short-value';
+import type { LabTime } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import { parseStage, type Stage } from '#base/view-names.ts';
+import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { Subject } from '../../../playback/playback';
 import { eventsBefore } from '../../../state/view-at';
 import { rulesOf } from '../../../views/view-table';

@@ -1,7 +1,7 @@
 // Marks the captions of a kind that the run has already had, which play faster. The marks depend only on the run, so a
 // link plays alike for every viewer.
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
-import { isAboutConcurrentWrites, isBadNews } from '../../../../trace/story/step-kinds';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { isAboutConcurrentWrites, isBadNews } from '#simulator/trace/story/step-kinds.ts';
 
 /** The levels of one comparison, or the places that one get searches, are different steps and no repeats. */
 function kindsOf(caption: CaptionedBeat): readonly string[] {

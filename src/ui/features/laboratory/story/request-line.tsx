@@ -1,18 +1,18 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 
-import { countOf } from '../../../../base/text/count-of';
-import { returnedVersions } from '../../../../trace/events/response-values';
-import { writeOverlapping } from '../../../../trace/facts/request-progress';
-import { fateOfWrite } from '../../../../trace/facts/write-fate';
-import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
-import type { Beat } from '../../../../trace/story/beat';
-import { byName, fateText } from '../../../../trace/story/fate-text';
-import { clientText } from '../../../../trace/story/statements/wording';
-import { quorumOptionsText } from '../../../../trace/text/shared-text';
-import { shortKey } from '../../../../trace/text/short-value';
-import { versionLabel } from '../../../../trace/text/version-label';
-import { putName, unquoted } from '../../../../trace/text/version-names';
-import type { FactView, RequestView, VersionsView } from '../../../../trace/views/views';
+import { countOf } from '#base/text/count-of.ts';
+import { returnedVersions } from '#simulator/trace/events/response-values.ts';
+import { writeOverlapping } from '#simulator/trace/facts/request-progress.ts';
+import { fateOfWrite } from '#simulator/trace/facts/write-fate.ts';
+import { type Anomaly, anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { byName, fateText } from '#simulator/trace/story/fate-text.ts';
+import { clientText } from '#simulator/trace/story/statements/wording.ts';
+import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import { putName, unquoted } from '#simulator/trace/text/version-names.ts';
+import type { FactView, RequestView, VersionsView } from '#simulator/trace/views/views.ts';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { WholeValue } from '../../../components/whole-value';

@@ -1,11 +1,11 @@
 // Announces the story's captions to screen readers, whether or not the layout shows them.
 
 import { useEffect, useRef, useState } from 'react';
-import type { LabTime } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { type CaptionedBeat, captionText } from '../../../../trace/story/captioned-beat';
-import { isOutcome } from '../../../../trace/story/step-kinds';
-import { describeEvent } from '../../../../trace/text/describe-event';
+import type { LabTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { isOutcome } from '#simulator/trace/story/step-kinds.ts';
+import { describeEvent } from '#simulator/trace/text/describe-event.ts';
 import { announce, clearAnnouncements, useAnnouncement } from '../../../announcer/announcer';
 import { useLab } from '../../../context/lab-context';
 import { useNarration } from '../../../context/use-narration';

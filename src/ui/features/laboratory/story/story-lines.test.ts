@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Lab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import type { Beat } from '../../../../trace/story/beat';
-import { beatsOf } from '../../../../trace/story/story';
+import type { Lab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { lineTitle } from './line-titles';
 import { storyLines } from './story-lines';
 

@@ -1,12 +1,12 @@
 // Groups the story's beats into lines: one for each request, fault or repair.
 
-import type { LabTime, RequestId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { Beat, BeatTopic } from '../../../../trace/story/beat';
-import { isSilent } from '../../../../trace/story/key-moments';
-import { isSampleRequest } from '../../../../trace/story/sample-writes';
-import { isLoss, isOutcome } from '../../../../trace/story/step-kinds';
-import type { RequestView } from '../../../../trace/views/views';
+import type { LabTime, RequestId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { Beat, BeatTopic } from '#simulator/trace/story/beat.ts';
+import { isSilent } from '#simulator/trace/story/key-moments.ts';
+import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
+import { isLoss, isOutcome } from '#simulator/trace/story/step-kinds.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 
 export interface StoryLine {
   /** Stays the same while the line gains beats. */

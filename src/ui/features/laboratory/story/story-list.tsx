@@ -1,7 +1,7 @@
 // The story as a list with a line for each request, fault or repair. A click on a line shows its steps.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { Beat } from '../../../../trace/story/beat';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { Button } from '../../../components/button';
 import { useLab, useQuietView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';

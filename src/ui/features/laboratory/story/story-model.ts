@@ -1,9 +1,9 @@
 // The model of Story and of the timeline. Their lines come from the story's outline, so they are the same in every view.
 
-import { groupBy } from '../../../../base/collections';
-import type { LabTime } from '../../../../base/ids';
-import type { Beat } from '../../../../trace/story/beat';
-import type { RequestsView } from '../../../../trace/views/views';
+import { groupBy } from '#base/collections.ts';
+import type { LabTime } from '#base/ids.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { RequestsView } from '#simulator/trace/views/views.ts';
 import type { StoryView } from '../../../playback/playback';
 import type { Moment } from '../../../views/common/moment';
 import { withBriefDetection } from './captions';

@@ -1,9 +1,9 @@
 // Times a replay of history by its captions.
 
-import type { LabTime } from '../../../../base/ids';
-import type { Tempo } from '../../../../lab/playback/lesson-tempo';
-import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
-import type { CaptionedBeat } from '../../../../trace/story/captioned-beat';
+import type { LabTime } from '#base/ids.ts';
+import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
+import { MESSAGE_SECONDS } from '#simulator/lab/playback/replay-pace.ts';
+import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { readingMs, shareOfTime } from '../../../playback/caption-time';
 
 /** In a replay, a caption is read during at most this much lab time, which covers a round trip. */

@@ -1,15 +1,15 @@
 // Folds a lab's trace into a story, and keeps that up to date.
 
-import { type LabTime, labTime } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { MAX_VIEW_CHANGES, type ViewChange } from '../../../../lab/runs/run-file';
-import type { EventOf } from '../../../../trace/events/event';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat } from '../../../../trace/story/beat';
-import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
-import { isSampleRequest } from '../../../../trace/story/sample-writes';
-import { Story } from '../../../../trace/story/story';
-import { pushBounded } from '../../../../trace/views/bounded';
+import { type LabTime, labTime } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { MAX_VIEW_CHANGES, type ViewChange } from '#simulator/lab/runs/run-file.ts';
+import type { EventOf } from '#simulator/trace/events/event.ts';
+import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { SelectedReplicas } from '#simulator/trace/story/merkle-beats.ts';
+import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
+import { Story } from '#simulator/trace/story/story.ts';
+import { pushBounded } from '#simulator/trace/views/bounded.ts';
 import { rulesOf } from '../../../views/view-table';
 import type { OpenView } from './open-view';
 import { isNarratedIn, type Recording, viewOfBeat } from './recorded-views';

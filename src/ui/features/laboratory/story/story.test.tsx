@@ -2,10 +2,10 @@
 // Story, and the answers that Why? gives about it.
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { labTime } from '../../../../base/ids';
-import { STAGES } from '../../../../base/view-names';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { captureRun } from '../../../../lab/runs/run-file';
+import { labTime } from '#base/ids.ts';
+import { STAGES } from '#base/view-names.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { captureRun } from '#simulator/lab/runs/run-file.ts';
 import { playbackActions } from '../../../actions/playback-actions';
 import { labOf, useRuns } from '../../../state/runs';
 import { showTab, useUiStore } from '../../../state/ui-store';

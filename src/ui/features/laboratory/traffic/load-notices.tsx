@@ -1,6 +1,6 @@
 // Notices about generated load.
 import { useEffect, useState } from 'react';
-import { isLoadRunning } from '../../../../trace/views/load-views';
+import { isLoadRunning } from '#simulator/trace/views/load-views.ts';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';

@@ -1,9 +1,9 @@
 // Replays one request of the traffic on the ring, without the others, and returns to the Traffic view.
 
-import { labTime } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import type { Beat } from '../../../../trace/story/beat';
-import type { TrafficMark } from '../../../../trace/views/views';
+import { labTime } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { playHistory } from '../../../playback/replay';
 import { useUiStore } from '../../../state/ui-store';
 import { storyTempo } from '../story/story-pace';

@@ -1,7 +1,7 @@
 // The options of generated traffic, other than its rate.
 import { type ComponentProps, type FormEvent, useState } from 'react';
-import { nodeId } from '../../../../base/ids';
-import { LOAD_LIMITS } from '../../../../lab/api/load-options';
+import { nodeId } from '#base/ids.ts';
+import { LOAD_LIMITS } from '#simulator/lab/api/load-options.ts';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, Labelled, Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';

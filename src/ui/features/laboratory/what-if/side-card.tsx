@@ -2,8 +2,8 @@
 
 import { Check, CircleSlash, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Availability, KeyGroup, Side } from '../../../../analysis/what-if/partition-availability';
-import { shortKey } from '../../../../trace/text/short-value';
+import type { Availability, KeyGroup, Side } from '#simulator/analysis/what-if/partition-availability.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { GlossaryText } from '../../../components/glossary-text';
 import { percentText, responseCountText } from './what-if-text';
 

@@ -1,10 +1,10 @@
 // Plots the probability that a read sees a write against the time since that write, for several values of R and W.
 import { line } from 'd3';
 import { useEffect, useState } from 'react';
-import type { QuorumPrediction, StalenessPrediction } from '../../../../analysis/staleness/prediction';
-import { predictInWorker } from '../../../../analysis/staleness/prediction-client';
-import { thrownMessage } from '../../../../base/lab-error';
-import type { Settings } from '../../../../trace/events/event';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { QuorumPrediction, StalenessPrediction } from '#simulator/analysis/staleness/prediction.ts';
+import { predictInWorker } from '#simulator/analysis/staleness/prediction-client.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { Announced } from '../../../announcer/announced';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { GlossaryText } from '../../../components/glossary-text';

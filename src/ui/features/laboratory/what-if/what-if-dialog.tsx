@@ -2,16 +2,16 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { predictAvailability } from '../../../../analysis/what-if/partition-availability';
-import type { Faults } from '../../../../analysis/what-if/request-model';
-import { connectedGroups } from '../../../../base/collections';
-import type { NodeId } from '../../../../base/ids';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { checkSettings } from '../../../../lab/settings/validate-settings';
-import type { Settings } from '../../../../trace/events/event';
-import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
-import { designName } from '../../../../trace/text/shared-text';
-import type { ClusterView } from '../../../../trace/views/views';
+import { connectedGroups } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import { predictAvailability } from '#simulator/analysis/what-if/partition-availability.ts';
+import type { Faults } from '#simulator/analysis/what-if/request-model.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { checkSettings } from '#simulator/lab/settings/validate-settings.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';
+import { designName } from '#simulator/trace/text/shared-text.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

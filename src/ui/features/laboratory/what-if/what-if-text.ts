@@ -1,7 +1,7 @@
 // Text for the what-if dialog: quorum guarantees, availability and staleness.
-import type { QuorumPrediction } from '../../../../analysis/staleness/prediction';
-import type { Availability } from '../../../../analysis/what-if/partition-availability';
-import type { Settings } from '../../../../trace/events/event';
+import type { QuorumPrediction } from '#simulator/analysis/staleness/prediction.ts';
+import type { Availability } from '#simulator/analysis/what-if/partition-availability.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { durationText } from '../../../format/numbers';
 
 /** Explains what these values of N, R and W do and do not guarantee. */

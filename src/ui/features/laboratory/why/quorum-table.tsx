@@ -1,7 +1,7 @@
 // Draws the nodes in one row, and marks those that acknowledged the write and those that answered the read.
 import { Check } from 'lucide-react';
-import { groupBy } from '../../../../base/collections';
-import type { QuorumDiagram } from '../../../../trace/why/quorum-diagram';
+import { groupBy } from '#base/collections.ts';
+import type { QuorumDiagram } from '#simulator/trace/why/quorum-diagram.ts';
 
 const CELL = 'px-[0.35em] py-[0.1em]';
 const MARK = 'mx-auto flex size-[1.4em] items-center justify-center rounded-full';

@@ -1,6 +1,6 @@
 // The reason why a remedy helps, with a link that opens its rule in docs/semantics.md. The manual has no public address.
-import { sentence } from '../../../../analysis/remedies/findings';
-import type { Rule } from '../../../../analysis/remedies/remedy';
+import { sentence } from '#simulator/analysis/remedies/findings.ts';
+import type { Rule } from '#simulator/analysis/remedies/remedy.ts';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { ManualSection } from '../../../components/manual-section';

@@ -1,7 +1,8 @@
 // The button that plays the run in which a remedy helped.
-import type { Experiment } from '../../../../analysis/remedies/findings';
-import { labTime } from '../../../../base/ids';
-import type { Run } from '../../../../lab/runs/run-file';
+
+import { labTime } from '#base/ids.ts';
+import type { Experiment } from '#simulator/analysis/remedies/findings.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { playHistory } from '../../../playback/replay';

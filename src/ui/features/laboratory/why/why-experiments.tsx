@@ -1,14 +1,14 @@
 // Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
 import { type ReactNode, useEffect, useState } from 'react';
-import { type Findings, findingsText } from '../../../../analysis/remedies/findings';
-import { type Question, questionOf } from '../../../../analysis/remedies/question';
-import { textDigest } from '../../../../base/sha256';
-import type { Job } from '../../../../course/design/design-pool';
-import { runToJson } from '../../../../lab/runs/run-file';
-import { type Answer, hasAnomaly } from '../../../../trace/why/answer';
-import { type DiagnosisKind, diagnose } from '../../../../trace/why/diagnosis';
-import { quorumDiagramOf } from '../../../../trace/why/quorum-diagram';
-import type { AnswerText } from '../../../../trace/why/why-text';
+import { textDigest } from '#base/sha256.ts';
+import type { Job } from '#course/design/design-pool.ts';
+import { type Findings, findingsText } from '#simulator/analysis/remedies/findings.ts';
+import { type Question, questionOf } from '#simulator/analysis/remedies/question.ts';
+import { runToJson } from '#simulator/lab/runs/run-file.ts';
+import { type Answer, hasAnomaly } from '#simulator/trace/why/answer.ts';
+import { type DiagnosisKind, diagnose } from '#simulator/trace/why/diagnosis.ts';
+import { quorumDiagramOf } from '#simulator/trace/why/quorum-diagram.ts';
+import type { AnswerText } from '#simulator/trace/why/why-text.ts';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
 import { useRethrow } from '../../../browser/use-rethrow';

@@ -1,7 +1,7 @@
 // The answer to "why?" in short: the cause, a remedy with its price, and the next remedy.
 import type { ReactNode } from 'react';
-import type { FindingsText } from '../../../../analysis/remedies/findings';
-import type { Answer } from '../../../../trace/why/answer';
+import type { FindingsText } from '#simulator/analysis/remedies/findings.ts';
+import type { Answer } from '#simulator/trace/why/answer.ts';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { useCanAct } from '../../../context/page-context';

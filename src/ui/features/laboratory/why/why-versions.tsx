@@ -1,8 +1,8 @@
 // The Overview's version graph as it was at the moment of an answer, wherever the playhead is.
 import { useMemo } from 'react';
-import { labTime } from '../../../../base/ids';
-import { findWholeValue } from '../../../../lab/inspection/whole-values';
-import type { Answer } from '../../../../trace/why/answer';
+import { labTime } from '#base/ids.ts';
+import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
+import type { Answer } from '#simulator/trace/why/answer.ts';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
 import { NO_PARTS } from '../../../session/screen';

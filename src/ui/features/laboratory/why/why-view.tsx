@@ -1,10 +1,10 @@
 // Fills the stage with the answer to "why?". The answer stays while the playhead visits its events.
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { LabTime } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { LabEvent } from '../../../../trace/events/event';
-import { whyKey, whyRequest } from '../../../../trace/why/why';
-import { answerText } from '../../../../trace/why/why-text';
+import type { LabTime } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import type { LabEvent } from '#simulator/trace/events/event.ts';
+import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
+import { answerText } from '#simulator/trace/why/why-text.ts';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
 import { useViewControls } from '../../../context/view-controls';

@@ -2,20 +2,20 @@
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useMemo, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { textDigest } from '../../../../base/sha256';
-import { countOf } from '../../../../base/text/count-of';
-import { type Assignment, itemKey, sumPoints } from '../../../../course/assignments/assignment';
-import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { itemTitle } from '../../../../course/assignments/item-kinds';
-import { studentText } from '../../../../course/assignments/student-id';
+import { thrownMessage } from '#base/lab-error.ts';
+import { textDigest } from '#base/sha256.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { type Assignment, itemKey, sumPoints } from '#course/assignments/assignment.ts';
+import { parseAssignmentLink } from '#course/assignments/assignment-file.ts';
+import { itemTitle } from '#course/assignments/item-kinds.ts';
+import { studentText } from '#course/assignments/student-id.ts';
 import {
   parseSubmission,
   type Student,
   submissionText,
   type Work,
   workHashes,
-} from '../../../../course/assignments/submission';
+} from '#course/assignments/submission.ts';
 import { isFramedByOtherSite, redirect } from '../../../browser/address';
 import { reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
 import { lazyComponent } from '../../../browser/lazy-component';

@@ -2,8 +2,8 @@
 
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { tryParseJson } from '../../../../base/text/json-text';
-import { allowedTries, problemOfRound, withholdsAnswers } from '../../../../course/assignments/assigned-problem';
+import { tryParseJson } from '#base/text/json-text.ts';
+import { allowedTries, problemOfRound, withholdsAnswers } from '#course/assignments/assigned-problem.ts';
 import {
   type Assignment,
   CATALOGUE,
@@ -15,17 +15,17 @@ import {
   MAX_TRIES,
   type ProblemItem,
   sumPoints,
-} from '../../../../course/assignments/assignment';
-import { assignmentLink, assignmentText, parseAssignment } from '../../../../course/assignments/assignment-file';
-import { itemTitle, kindOf } from '../../../../course/assignments/item-kinds';
-import { hasTasks } from '../../../../course/assignments/lesson-grade';
-import { getExercise } from '../../../../course/content/exercises';
-import { canBeClickedThrough } from '../../../../course/design/design-task';
-import { settingsOf } from '../../../../course/grading/task';
-import { parseLesson } from '../../../../course/lessons/lesson';
-import { getProblemVersion, PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
-import type { ProblemKind } from '../../../../course/problems/problem';
-import type { ProblemSource } from '../../../../course/problems/problem-address';
+} from '#course/assignments/assignment.ts';
+import { assignmentLink, assignmentText, parseAssignment } from '#course/assignments/assignment-file.ts';
+import { itemTitle, kindOf } from '#course/assignments/item-kinds.ts';
+import { hasTasks } from '#course/assignments/lesson-grade.ts';
+import { getExercise } from '#course/content/exercises/index.ts';
+import { canBeClickedThrough } from '#course/design/design-task.ts';
+import { settingsOf } from '#course/grading/task.ts';
+import { parseLesson } from '#course/lessons/lesson.ts';
+import { getProblemVersion, PROBLEM_KINDS } from '#course/problems/kinds/index.ts';
+import type { ProblemKind } from '#course/problems/problem.ts';
+import type { ProblemSource } from '#course/problems/problem-address.ts';
 import { Announced } from '../../../announcer/announced';
 import { pageUrl } from '../../../browser/address';
 import { scrollIntoViewRef } from '../../../browser/reveal';

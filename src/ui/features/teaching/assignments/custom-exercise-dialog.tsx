@@ -1,17 +1,17 @@
 // Turns a run into an exercise: its first commands are the setup, and the rest are the recorded solution.
 
 import { type FormEvent, useState } from 'react';
-import { labTime } from '../../../../base/ids';
-import { LabError } from '../../../../base/lab-error';
-import type { Item } from '../../../../course/assignments/assignment';
-import { exerciseFromRun } from '../../../../course/assignments/exercise-from-run';
-import { getExercise } from '../../../../course/content/exercises';
-import { ACTION_LABELS } from '../../../../course/exercises/allowed-actions';
-import { ACTIONS, type Action } from '../../../../course/exercises/exercise';
-import { REUSABLE_GOALS } from '../../../../course/grading/custom-exercise';
-import { withoutReloads } from '../../../../lab/runs/branch';
-import { commandText } from '../../../../lab/runs/command-text';
-import { hasInitialDiskData, parseRun, type Run } from '../../../../lab/runs/run-file';
+import { labTime } from '#base/ids.ts';
+import { LabError } from '#base/lab-error.ts';
+import type { Item } from '#course/assignments/assignment.ts';
+import { exerciseFromRun } from '#course/assignments/exercise-from-run.ts';
+import { getExercise } from '#course/content/exercises/index.ts';
+import { ACTION_LABELS } from '#course/exercises/allowed-actions.ts';
+import { ACTIONS, type Action } from '#course/exercises/exercise.ts';
+import { REUSABLE_GOALS } from '#course/grading/custom-exercise.ts';
+import { withoutReloads } from '#simulator/lab/runs/branch.ts';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
+import { hasInitialDiskData, parseRun, type Run } from '#simulator/lab/runs/run-file.ts';
 import { navigate } from '../../../browser/address';
 import { openTextFile } from '../../../browser/text-files';
 import { showError, toast } from '../../../browser/toast';

@@ -1,15 +1,9 @@
 // A student's page for a design task: they choose settings, run them, and see which limits the design meets.
 
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
-import type { Scenario } from '../../../../analysis/comparison/comparison';
-import { isSame } from '../../../../analysis/comparison/designs';
-import type { Limit } from '../../../../analysis/comparison/limit-schema';
-import { type LimitResult, limitText, metricOf } from '../../../../analysis/comparison/limits';
-import { summarise } from '../../../../analysis/comparison/report';
-import type { Measurement } from '../../../../analysis/comparison/run-design';
-import { countOf } from '../../../../base/text/count-of';
-import { type DesignWork, MAX_REASON_CHARACTERS } from '../../../../course/design/design-answer';
-import { jobsFor } from '../../../../course/design/design-pool';
+import { countOf } from '#base/text/count-of.ts';
+import { type DesignWork, MAX_REASON_CHARACTERS } from '#course/design/design-answer.ts';
+import { jobsFor } from '#course/design/design-pool.ts';
 import {
   type Choices,
   canComplete,
@@ -17,9 +11,15 @@ import {
   type DesignTask,
   designOf,
   validateDesignTask,
-} from '../../../../course/design/design-task';
-import { taskSeeds, verdictOf, verdictText } from '../../../../course/design/design-verdict';
-import { fixedSettingsText } from '../../../../course/design/task-text';
+} from '#course/design/design-task.ts';
+import { taskSeeds, verdictOf, verdictText } from '#course/design/design-verdict.ts';
+import { fixedSettingsText } from '#course/design/task-text.ts';
+import type { Scenario } from '#simulator/analysis/comparison/comparison.ts';
+import { isSame } from '#simulator/analysis/comparison/designs.ts';
+import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
+import { type LimitResult, limitText, metricOf } from '#simulator/analysis/comparison/limits.ts';
+import { summarise } from '#simulator/analysis/comparison/report.ts';
+import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
 import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';

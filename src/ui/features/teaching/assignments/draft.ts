@@ -6,7 +6,7 @@ import {
   emptyAssignment,
   type Item,
   itemSchema,
-} from '../../../../course/assignments/assignment';
+} from '#course/assignments/assignment.ts';
 import { toast } from '../../../browser/toast';
 import { type DocumentKind, isEqual, randomId, WorkDocument } from '../../../state/work-document';
 

@@ -1,8 +1,8 @@
 // Reads the hint policy from the assignment stored in this browser, not from the URL, which a student can edit.
 
-import { type Assignment, hintParameter, isTaskItem, studentTaskLink } from '../../../../course/assignments/assignment';
-import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { requireTask, type Task } from '../../../../course/grading/task';
+import { type Assignment, hintParameter, isTaskItem, studentTaskLink } from '#course/assignments/assignment.ts';
+import { parseAssignmentLink } from '#course/assignments/assignment-file.ts';
+import { requireTask, type Task } from '#course/grading/task.ts';
 import { findEnrolment } from '../../../state/enrolments';
 import { assignmentRoute } from '../../../state/routes';
 

@@ -1,7 +1,7 @@
 // Asks whether the student who signs in is the same person as one who already has work in this browser.
 import { Fragment, useId } from 'react';
-import { isSameId, studentText } from '../../../../course/assignments/student-id';
-import type { Student } from '../../../../course/assignments/submission';
+import { isSameId, studentText } from '#course/assignments/student-id.ts';
+import type { Student } from '#course/assignments/submission.ts';
 import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import type { Question } from './identity';

@@ -1,7 +1,7 @@
 // Finds whose work a typed name and id open. Wherever that is uncertain, the student is asked.
 
-import { isSameId, normalizeStudentId } from '../../../../course/assignments/student-id';
-import type { Student } from '../../../../course/assignments/submission';
+import { isSameId, normalizeStudentId } from '#course/assignments/student-id.ts';
+import type { Student } from '#course/assignments/submission.ts';
 import {
   areKnownToDiffer,
   type Enrolment,

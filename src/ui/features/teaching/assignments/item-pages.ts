@@ -1,6 +1,6 @@
 // For each kind of item in an assignment: the page on which a student works, and where this browser keeps the work.
 
-import { withholdsPoints } from '../../../../course/assignments/assigned-problem';
+import { withholdsPoints } from '#course/assignments/assigned-problem.ts';
 import {
   type Assigned,
   currentItemName,
@@ -10,7 +10,7 @@ import {
   roundPoints,
   studentTaskLink,
   type TaskItem,
-} from '../../../../course/assignments/assignment';
+} from '#course/assignments/assignment.ts';
 import {
   type Answer,
   formerIdsOf,
@@ -18,13 +18,13 @@ import {
   pickAnswerFields,
   resultFileFromAnswer,
   withFormerIds,
-} from '../../../../course/assignments/item-work';
-import { gradeLesson } from '../../../../course/assignments/lesson-grade';
-import { gradeProblem, parseProblemWork, withChangedId } from '../../../../course/assignments/problem-tries';
-import { parseDesignWork } from '../../../../course/design/design-answer';
-import { countCommands } from '../../../../course/grading/attempt';
-import { parseResultFile } from '../../../../course/grading/result-file';
-import { encodeLessonLink } from '../../../../lab/runs/run-link';
+} from '#course/assignments/item-work.ts';
+import { gradeLesson } from '#course/assignments/lesson-grade.ts';
+import { gradeProblem, parseProblemWork, withChangedId } from '#course/assignments/problem-tries.ts';
+import { parseDesignWork } from '#course/design/design-answer.ts';
+import { countCommands } from '#course/grading/attempt.ts';
+import { parseResultFile } from '#course/grading/result-file.ts';
+import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { assignedLessonName, NO_PROGRESS, storedProgress } from '../../../state/course-progress';
 import {
   assignmentRoute,

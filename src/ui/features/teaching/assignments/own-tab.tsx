@@ -3,9 +3,9 @@
 
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import type { Assignment } from '../../../../course/assignments/assignment';
-import { assignmentLink } from '../../../../course/assignments/assignment-file';
-import { submissionText } from '../../../../course/assignments/submission';
+import type { Assignment } from '#course/assignments/assignment.ts';
+import { assignmentLink } from '#course/assignments/assignment-file.ts';
+import { submissionText } from '#course/assignments/submission.ts';
 import { pageUrl } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';

@@ -1,22 +1,16 @@
 // Enrols a student, and moves their work between this browser and a submission file, and to a corrected id.
 
-import {
-  type Assignment,
-  CATALOGUE,
-  currentItemName,
-  type Item,
-  itemKey,
-} from '../../../../course/assignments/assignment';
-import { assignmentLink, parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { withFormerIds } from '../../../../course/assignments/item-work';
-import { isSameId } from '../../../../course/assignments/student-id';
+import { type Assignment, CATALOGUE, currentItemName, type Item, itemKey } from '#course/assignments/assignment.ts';
+import { assignmentLink, parseAssignmentLink } from '#course/assignments/assignment-file.ts';
+import { withFormerIds } from '#course/assignments/item-work.ts';
+import { isSameId } from '#course/assignments/student-id.ts';
 import {
   type AssignmentSubmission,
   type Student,
   type Work,
   workHashes,
   workOnItem,
-} from '../../../../course/assignments/submission';
+} from '#course/assignments/submission.ts';
 import { toast } from '../../../browser/toast';
 import { closeActivity } from '../../../session/commands';
 import { assignedLessonName, signedProgress, storedProgress } from '../../../state/course-progress';

@@ -1,9 +1,9 @@
 // Verifies an assignment in a worker. Unmounting the component stops the worker.
 import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import type { Assignment } from '../../../../course/assignments/assignment';
-import { assignmentText, parseAssignment } from '../../../../course/assignments/assignment-file';
-import { verifyInWorker } from '../../../../interop/gradebook/gradebook-client';
+import { thrownMessage } from '#base/lab-error.ts';
+import type { Assignment } from '#course/assignments/assignment.ts';
+import { assignmentText, parseAssignment } from '#course/assignments/assignment-file.ts';
+import { verifyInWorker } from '#course/gradebook/gradebook-client.ts';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 
 export function useVerification() {

@@ -1,15 +1,9 @@
 // Writes a design task: the teacher picks a scenario, the settings that students may change, and the limits.
 
 import { useMemo, useState } from 'react';
-import {
-  type Comparison,
-  type Scenario,
-  scenarioToJson,
-  validateScenario,
-} from '../../../../analysis/comparison/comparison';
-import { LabError } from '../../../../base/lab-error';
-import type { DesignItem } from '../../../../course/assignments/assignment';
-import { jobsFor } from '../../../../course/design/design-pool';
+import { LabError } from '#base/lab-error.ts';
+import type { DesignItem } from '#course/assignments/assignment.ts';
+import { jobsFor } from '#course/design/design-pool.ts';
 import {
   countDesigns,
   DEFAULT_TASK_SEEDS,
@@ -21,10 +15,16 @@ import {
   MAX_TASK_SEEDS,
   MAX_TRIED_DESIGNS,
   regionsOf,
-} from '../../../../course/design/design-task';
-import { surveyDesigns, taskWarnings } from '../../../../course/design/survey';
-import { readyTasks, withDrainedEnd } from '../../../../course/design/task-scenarios';
-import { draftBrief, fixedSettingsText } from '../../../../course/design/task-text';
+} from '#course/design/design-task.ts';
+import { surveyDesigns, taskWarnings } from '#course/design/survey.ts';
+import { readyTasks, withDrainedEnd } from '#course/design/task-scenarios.ts';
+import { draftBrief, fixedSettingsText } from '#course/design/task-text.ts';
+import {
+  type Comparison,
+  type Scenario,
+  scenarioToJson,
+  validateScenario,
+} from '#simulator/analysis/comparison/comparison.ts';
 import { scrollIntoViewRef } from '../../../browser/reveal';
 import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';

@@ -1,9 +1,9 @@
 // The builder's list of a design task's limits. Any figure of a comparison can have one.
 
 import { X } from 'lucide-react';
-import type { Limit } from '../../../../analysis/comparison/limit-schema';
-import { isRegional, metricOf } from '../../../../analysis/comparison/limits';
-import { METRICS } from '../../../../analysis/comparison/metrics';
+import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
+import { isRegional, metricOf } from '#simulator/analysis/comparison/limits.ts';
+import { METRICS } from '#simulator/analysis/comparison/metrics.ts';
 import { Checkbox, Input, Select } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
 

@@ -1,8 +1,8 @@
 // The settings that a teacher can offer in a design task, and the ones that a new task starts with.
 
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { baseSettingsOf, checkDesign } from '../../../../analysis/comparison/designs';
-import { MAX_SETTINGS, regionsOf, type TaskSetting } from '../../../../course/design/design-task';
+import { MAX_SETTINGS, regionsOf, type TaskSetting } from '#course/design/design-task.ts';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
+import { baseSettingsOf, checkDesign } from '#simulator/analysis/comparison/designs.ts';
 import { REGION_LEVELS } from '../../../selectors/datacenters';
 import { type NumberSetting, type Setting, settingValue } from '../../laboratory/settings/setting';
 import { NODE_COUNT, SETTING_GROUPS } from '../../laboratory/settings/settings-catalogue';

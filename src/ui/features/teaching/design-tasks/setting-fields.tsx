@@ -1,8 +1,8 @@
 // The builder's list of the settings that students may change, each with its options.
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { MAX_OPTIONS, MAX_SETTINGS, type TaskSetting } from '../../../../course/design/design-task';
+import { MAX_OPTIONS, MAX_SETTINGS, type TaskSetting } from '#course/design/design-task.ts';
+import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
 import { Checkbox, Input, Select } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
 import { isInRange, type NumberSetting, rangeText } from '../../laboratory/settings/setting';

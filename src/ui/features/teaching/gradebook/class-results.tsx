@@ -1,21 +1,16 @@
 // Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
 
 import { useState } from 'react';
-import { countOf } from '../../../../base/text/count-of';
-import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
-import type { MarkedTry, ProblemGrade } from '../../../../course/assignments/problem-tries';
-import { choicesText, designOf, validateDesignTask } from '../../../../course/design/design-task';
-import { runIncluding } from '../../../../course/grading/attempt';
-import { runFromResultFile } from '../../../../course/grading/grading-job';
-import { unbroken } from '../../../../course/problems/answers';
-import { answerRows, answersText, tryHeading, writtenReasons } from '../../../../interop/gradebook/answers-report';
-import {
-  type Gradebook,
-  type ItemGrade,
-  type StudentGrade,
-  studentLabel,
-} from '../../../../interop/gradebook/gradebook';
-import { classSummary, filesCsv, gradesCsv, reportedText, scoreText } from '../../../../interop/gradebook/reports';
+import { countOf } from '#base/text/count-of.ts';
+import { type Assignment, type Item, sumPoints } from '#course/assignments/assignment.ts';
+import type { MarkedTry, ProblemGrade } from '#course/assignments/problem-tries.ts';
+import { choicesText, designOf, validateDesignTask } from '#course/design/design-task.ts';
+import { answerRows, answersText, tryHeading, writtenReasons } from '#course/gradebook/answers-report.ts';
+import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from '#course/gradebook/gradebook.ts';
+import { classSummary, filesCsv, gradesCsv, reportedText, scoreText } from '#course/gradebook/reports.ts';
+import { runIncluding } from '#course/grading/attempt.ts';
+import { runFromResultFile } from '#course/grading/grading-job.ts';
+import { unbroken } from '#course/problems/answers.ts';
 import { navigate } from '../../../browser/address';
 import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';

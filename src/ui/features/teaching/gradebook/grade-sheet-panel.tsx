@@ -1,8 +1,8 @@
 // Fills in the teacher's grade sheet, and shows what they should check before they upload it.
 
 import { useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { gradebookToShow } from '../../../../interop/gradebook/anonymity';
+import { thrownMessage } from '#base/lab-error.ts';
+import { gradebookToShow } from '#course/gradebook/anonymity.ts';
 import {
   DIFFERENCE_CAUSES,
   type FilledSheet,
@@ -12,9 +12,9 @@ import {
   type GradeDifference,
   parseMaximum,
   statesMaximum,
-} from '../../../../interop/gradebook/fill-sheet';
-import { type Gradebook, studentLabel } from '../../../../interop/gradebook/gradebook';
-import type { Sheet } from '../../../../interop/gradebook/sheet';
+} from '#course/gradebook/fill-sheet.ts';
+import { type Gradebook, studentLabel } from '#course/gradebook/gradebook.ts';
+import type { Sheet } from '#course/gradebook/sheet.ts';
 import { saveTextFile } from '../../../browser/text-files';
 import { Button } from '../../../components/button';
 import { Input, Select } from '../../../components/fields';

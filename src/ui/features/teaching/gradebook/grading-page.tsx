@@ -1,8 +1,8 @@
 // The teacher's page for grading a Canvas or Moodle download.
 
-import { anonymousGradebook, gradebookToShow, mayBeAnonymousGroups } from '../../../../interop/gradebook/anonymity';
-import { decimalMarkOf, WHICH_SHEET } from '../../../../interop/gradebook/fill-sheet';
-import type { Sheet } from '../../../../interop/gradebook/sheet';
+import { anonymousGradebook, gradebookToShow, mayBeAnonymousGroups } from '#course/gradebook/anonymity.ts';
+import { decimalMarkOf, WHICH_SHEET } from '#course/gradebook/fill-sheet.ts';
+import type { Sheet } from '#course/gradebook/sheet.ts';
 import { getDroppedItems } from '../../../browser/dropped-items';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';

@@ -1,13 +1,13 @@
 // The grading page's files and grades. They are kept in memory only, and persist while the teacher views a run.
 import { create } from 'zustand';
-import { LabError, thrownMessage } from '../../../../base/lab-error';
-import { formatOf } from '../../../../base/text/parse-file';
-import type { Assignment } from '../../../../course/assignments/assignment';
-import { parseAssignment } from '../../../../course/assignments/assignment-file';
-import type { Gradebook } from '../../../../interop/gradebook/gradebook';
-import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/gradebook-client';
-import { participantFromPath } from '../../../../interop/gradebook/participant';
-import { checkSheetSize, parseSheet, type Sheet, type SheetStudent } from '../../../../interop/gradebook/sheet';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { formatOf } from '#base/text/parse-file.ts';
+import type { Assignment } from '#course/assignments/assignment.ts';
+import { parseAssignment } from '#course/assignments/assignment-file.ts';
+import type { Gradebook } from '#course/gradebook/gradebook.ts';
+import { gradeInWorkers, type NamedBlobs } from '#course/gradebook/gradebook-client.ts';
+import { participantFromPath } from '#course/gradebook/participant.ts';
+import { checkSheetSize, parseSheet, type Sheet, type SheetStudent } from '#course/gradebook/sheet.ts';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import type { DroppedItems } from '../../../browser/dropped-items';
 import { openTextFile } from '../../../browser/text-files';

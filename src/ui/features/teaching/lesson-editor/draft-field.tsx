@@ -2,7 +2,7 @@
 
 import { createContext, useContext, useId } from 'react';
 import { flushSync } from 'react-dom';
-import type { Mistake } from '../../../../course/lessons/rehearsal';
+import type { Mistake } from '#course/lessons/rehearsal.ts';
 import { Input, TextArea } from '../../../components/fields';
 
 export const Mistakes = createContext<readonly Mistake[]>([]);

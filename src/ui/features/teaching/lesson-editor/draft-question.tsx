@@ -2,14 +2,9 @@
 
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import {
-  EMPTY_ANSWER,
-  hasConditions,
-  type Question,
-  withRightAnswer,
-} from '../../../../course/lessons/editing/text-edits';
-import { MAX_ANSWERS } from '../../../../course/lessons/lesson-schema';
-import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { EMPTY_ANSWER, hasConditions, type Question, withRightAnswer } from '#course/lessons/editing/text-edits.ts';
+import { MAX_ANSWERS } from '#course/lessons/lesson-schema.ts';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
 import { addField, DraftField, MistakeAt, useMistakeAt } from './draft-field';

@@ -2,7 +2,7 @@
 
 import { ArrowDown, ArrowUp, type LucideIcon, Merge, Play, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { STAGES } from '../../../../base/view-names';
+import { STAGES } from '#base/view-names.ts';
 import {
   deleteStep,
   endsEarly,
@@ -12,15 +12,10 @@ import {
   swapWithNext,
   waitMsOf,
   withWait,
-} from '../../../../course/lessons/editing/step-edits';
-import {
-  EMPTY_QUESTION,
-  usesFormulas,
-  withRightAnswer,
-  withStepTexts,
-} from '../../../../course/lessons/editing/text-edits';
-import type { LessonStage, StepFile } from '../../../../course/lessons/lesson-schema';
-import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
+} from '#course/lessons/editing/step-edits.ts';
+import { EMPTY_QUESTION, usesFormulas, withRightAnswer, withStepTexts } from '#course/lessons/editing/text-edits.ts';
+import type { LessonStage, StepFile } from '#course/lessons/lesson-schema.ts';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
 import { Button } from '../../../components/button';
 import { Checkbox, PlainSelect } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';

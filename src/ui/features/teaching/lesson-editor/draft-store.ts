@@ -1,8 +1,8 @@
 // The teacher's draft lesson. The browser's tabs share it.
 
 import { create } from 'zustand';
-import { textDigest } from '../../../../base/sha256';
-import { countOf } from '../../../../base/text/count-of';
+import { textDigest } from '#base/sha256.ts';
+import { countOf } from '#base/text/count-of.ts';
 import {
   type Draft,
   draftFromFile,
@@ -10,12 +10,12 @@ import {
   draftSchema,
   sourceOf,
   withNewActions,
-} from '../../../../course/lessons/editing/draft';
-import { withoutUnsentSelections } from '../../../../course/lessons/editing/step-edits';
-import { withRecordedResults } from '../../../../course/lessons/editing/ticked-answers';
-import type { Recording } from '../../../../course/lessons/lesson-from-run';
-import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
-import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
+} from '#course/lessons/editing/draft.ts';
+import { withoutUnsentSelections } from '#course/lessons/editing/step-edits.ts';
+import { withRecordedResults } from '#course/lessons/editing/ticked-answers.ts';
+import type { Recording } from '#course/lessons/lesson-from-run.ts';
+import type { LessonFile, StepFile } from '#course/lessons/lesson-schema.ts';
+import type { NarratedStep } from '#course/lessons/narrate-lesson.ts';
 import { storedLessonDraft } from '../../../state/lesson-draft';
 
 const MAX_UNDOABLE = 50;

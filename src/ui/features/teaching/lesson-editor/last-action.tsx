@@ -1,6 +1,6 @@
 // Confirms to the teacher that an action was recorded.
 
-import { commandText } from '../../../../lab/runs/command-text';
+import { commandText } from '#simulator/lab/runs/command-text.ts';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 
 export function LastAction() {

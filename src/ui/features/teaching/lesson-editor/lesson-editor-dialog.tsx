@@ -1,12 +1,12 @@
 // Opens the lesson editor on the displayed lesson, or on the draft with the displayed run's new actions.
 
 import { type ReactNode, useEffect, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { commandsOf, type Draft, sourceOf } from '../../../../course/lessons/editing/draft';
-import type { Recording } from '../../../../course/lessons/lesson-from-run';
-import { LESSON_STAGES } from '../../../../course/lessons/lesson-schema';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { hasInitialDiskData } from '../../../../lab/runs/run-file';
+import { thrownMessage } from '#base/lab-error.ts';
+import { commandsOf, type Draft, sourceOf } from '#course/lessons/editing/draft.ts';
+import type { Recording } from '#course/lessons/lesson-from-run.ts';
+import { LESSON_STAGES } from '#course/lessons/lesson-schema.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { hasInitialDiskData } from '#simulator/lab/runs/run-file.ts';
 import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

@@ -1,11 +1,11 @@
 // The form that edits a draft lesson. Only a lesson without mistakes can be previewed or shared.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { textDigest } from '../../../../base/sha256';
-import { countOf } from '../../../../base/text/count-of';
-import { type Draft, withSource } from '../../../../course/lessons/editing/draft';
-import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
-import type { Run } from '../../../../lab/runs/run-file';
+import { textDigest } from '#base/sha256.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { type Draft, withSource } from '#course/lessons/editing/draft.ts';
+import { type LessonTextField, withLessonText } from '#course/lessons/editing/text-edits.ts';
+import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';

@@ -1,10 +1,10 @@
 // The ways to start another draft: from the displayed run, a file, a link or a built-in lesson.
 
 import { useState } from 'react';
-import { LabError, thrownMessage } from '../../../../base/lab-error';
-import { draftFromFile, draftFromRun } from '../../../../course/lessons/editing/draft';
-import type { Recording } from '../../../../course/lessons/lesson-from-run';
-import { decodeLessonLink } from '../../../../lab/runs/run-link';
+import { LabError, thrownMessage } from '#base/lab-error.ts';
+import { draftFromFile, draftFromRun } from '#course/lessons/editing/draft.ts';
+import type { Recording } from '#course/lessons/lesson-from-run.ts';
+import { decodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { openTextFile } from '../../../browser/text-files';
 import { withErrorToast } from '../../../browser/toast';
 import { Button } from '../../../components/button';

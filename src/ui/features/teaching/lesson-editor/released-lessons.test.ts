@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { fixturePath } from '../../../../base/testing/fixtures';
-import { draftFromFile } from '../../../../course/lessons/editing/draft';
-import { findMistakes } from '../../../../course/lessons/editing/mistakes';
-import { parseLesson } from '../../../../course/lessons/lesson';
-import { narrateLesson } from '../../../../course/lessons/narrate-lesson';
+import { fixturePath } from '#base/testing/fixtures.ts';
+import { draftFromFile } from '#course/lessons/editing/draft.ts';
+import { findMistakes } from '#course/lessons/editing/mistakes.ts';
+import { parseLesson } from '#course/lessons/lesson.ts';
+import { narrateLesson } from '#course/lessons/narrate-lesson.ts';
 import { sceneOf } from '../../../state/lesson-scene';
 
 async function whatStudentsSee(text: string) {

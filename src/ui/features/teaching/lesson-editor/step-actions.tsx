@@ -1,10 +1,10 @@
 // Lists what a draft step does, and lets the teacher correct an action or split the step before it.
 
 import { type FormEvent, useRef, useState } from 'react';
-import { type ActionFields, actionFields, withActionFields } from '../../../../course/lessons/editing/action-edits';
-import { isPassive, splitStep, waitMsOf } from '../../../../course/lessons/editing/step-edits';
-import { usesFormulas } from '../../../../course/lessons/editing/text-edits';
-import type { StepFile } from '../../../../course/lessons/lesson-schema';
+import { type ActionFields, actionFields, withActionFields } from '#course/lessons/editing/action-edits.ts';
+import { isPassive, splitStep, waitMsOf } from '#course/lessons/editing/step-edits.ts';
+import { usesFormulas } from '#course/lessons/editing/text-edits.ts';
+import type { StepFile } from '#course/lessons/lesson-schema.ts';
 import { Button } from '../../../components/button';
 import { Input, Labelled } from '../../../components/fields';
 import { parseValueInput } from '../../../format/values';

@@ -1,14 +1,14 @@
 // Checks a draft as it is edited: its fields at once, and its run in a worker.
 
 import { useEffect, useMemo, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { findMistakes } from '../../../../course/lessons/editing/mistakes';
-import { hasConditions, usesFormulas } from '../../../../course/lessons/editing/text-edits';
-import { changedResults } from '../../../../course/lessons/editing/ticked-answers';
-import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
-import { startNarrator } from '../../../../course/lessons/narration-client';
-import type { Mistake, Rehearsal } from '../../../../course/lessons/rehearsal';
-import { mapStepTexts } from '../../../../course/lessons/step-texts';
+import { thrownMessage } from '#base/lab-error.ts';
+import { findMistakes } from '#course/lessons/editing/mistakes.ts';
+import { hasConditions, usesFormulas } from '#course/lessons/editing/text-edits.ts';
+import { changedResults } from '#course/lessons/editing/ticked-answers.ts';
+import type { LessonFile, StepFile } from '#course/lessons/lesson-schema.ts';
+import { startNarrator } from '#course/lessons/narration-client.ts';
+import type { Mistake, Rehearsal } from '#course/lessons/rehearsal.ts';
+import { mapStepTexts } from '#course/lessons/step-texts.ts';
 
 const TYPING_PAUSE_MS = 250;
 

@@ -3,12 +3,12 @@
 import { sum } from 'd3';
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
+import { answerLetter } from '#course/lessons/lesson-text.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { mergeText } from '../../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../../classroom/wire/rejections';
-import { answerLetter } from '../../../../course/lessons/lesson-text';
-import { keyStateOf } from '../../../../trace/facts/replicas';
 import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

@@ -1,6 +1,6 @@
 // The live class that this tab teaches.
 import { create } from 'zustand';
-import { thrownMessage } from '../../../../base/lab-error';
+import { thrownMessage } from '#base/lab-error.ts';
 import type { RequestQueue } from '../../../../classroom/client/request-queue';
 import type { CartMerge } from '../../../../classroom/client/shared-cart';
 import type { TeacherClient } from '../../../../classroom/client/teacher-client';

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { encode } from 'uqr';
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { currentUrl } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';

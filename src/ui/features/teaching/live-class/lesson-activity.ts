@@ -1,6 +1,6 @@
 // The part of a lesson step that students' phones show. The answer and narration are withheld until the step has run.
 
-import { textDigest } from '../../../../base/sha256';
+import { textDigest } from '#base/sha256.ts';
 import type { TeacherClient } from '../../../../classroom/client/teacher-client';
 import type { Activity, Poll } from '../../../../classroom/wire/schemas';
 import type { ActiveLesson } from '../../../session/active-lesson';

@@ -1,14 +1,14 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { RequestResult } from '../../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import type { Participant } from '../../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../../classroom/wire/schemas';
 import { findSiblingAncestry } from '../../../../conflicts/common-ancestor';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { pendingHistory } from '../../../../lab/browser-session/restore-history';
-import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { replaceHash } from '../../../browser/address';
 import { currentNodes } from '../../../context/nodes';
 import { playbackOf, startPlaying } from '../../../playback/store';

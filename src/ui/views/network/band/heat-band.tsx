@@ -1,5 +1,5 @@
 // Heat map for large rings. The outer band shows keys per slice of the token space; the inner band shows requests.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { bandPath } from '../../picture/geometry/band-path';
 import { type RangeArc, type RingLayout, TURN } from '../../picture/geometry/ring-geometry';
 import { type HeatSlice, REQUEST_BAND, SHADES, SLICES, shadeOf } from '../scene/heat';

@@ -1,6 +1,6 @@
 // The centre of the heat map: a dot per node, totals and the legend.
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
 import type { LayerProps } from '../cards/use-network';
 import type { HeatSlice } from '../scene/heat';
 import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';

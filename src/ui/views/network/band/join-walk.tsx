@@ -1,7 +1,7 @@
 // The middle of the ring during a join: one key's preference list, into which the new node pushes.
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { NODE_LOOKS } from '../../picture/geometry/label';
 import { CENTRED, UNTRANSLATED } from '../../picture/geometry/text-fit';
 import { Arrow } from '../../picture/picture';

@@ -1,6 +1,6 @@
 // Draws token range ownership around the ring. Uses one path per node, so thousands of ranges stay cheap.
 import { memo, useId } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { nodeColour, nodePattern } from '../../../format/node-colours';
 import { bandPath } from '../../picture/geometry/band-path';
 import type { RangeArc, RingLayout } from '../../picture/geometry/ring-geometry';

@@ -1,10 +1,10 @@
 // The enlarged hash ring's legend: each node's number of tokens and its shares of the ring and the replicas.
 import { useMemo, useState } from 'react';
-import { groupBy } from '../../../../base/collections';
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { ownedShares, replicaShares, ringOf } from '../../../../lab/settings/ring-queries';
-import type { Settings } from '../../../../trace/events/event';
+import { groupBy } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { ownedShares, replicaShares, ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf } from '../../../context/nodes';

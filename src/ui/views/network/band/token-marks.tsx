@@ -1,6 +1,6 @@
 // Marks the tokens on the ring if there are few. If each node has one token, a line joins the node to its token.
 import { memo } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { nodeColour } from '../../../format/node-colours';
 import { centreOf } from '../../picture/geometry/label-placement';
 import { angleOf, pointAtAngle } from '../../picture/geometry/ring-geometry';

@@ -1,7 +1,7 @@
 // Draws the values on a node's card. A click shows one whole.
 
-import type { NodeId } from '../../../../base/ids';
-import { keyStateOf } from '../../../../trace/facts/replicas';
+import type { NodeId } from '#base/ids.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { Popover } from '../../../components/popover';
 import { WholeValue } from '../../../components/whole-value';
 import { useView } from '../../../context/lab-context';

@@ -1,8 +1,8 @@
 // Fits what each node has to show into its slot. The result is plain data, from which a card or a tile is drawn.
 
-import type { NodeId } from '../../../../base/ids';
-import { keyStateOf } from '../../../../trace/facts/replicas';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, longValueEm, NAME_EM, smallTextEm } from '../../picture/card-text';

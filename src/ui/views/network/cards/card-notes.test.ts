@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { roleOf } from './card-notes';
 
 it.each([

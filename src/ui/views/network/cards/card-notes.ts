@@ -1,11 +1,11 @@
 // The words on a node's card: its state, role and hints.
 
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import type { DiagramPart } from '../../../../course/parts';
-import type { Settings } from '../../../../trace/events/event';
-import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
 import { textEm } from '../../picture/geometry/text-fit';

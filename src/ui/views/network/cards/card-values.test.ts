@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
 import { chipsText } from '../scene/value-chips';
 import { cardValues, type ValueOptions } from './card-values';
 

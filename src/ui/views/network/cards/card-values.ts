@@ -1,10 +1,10 @@
 // The chips on a node's card: its replica's versions of the selected key, its hints, and values that it no longer stores.
 
-import type { NodeId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
-import { labelRoom } from '../../../../trace/text/value-label';
-import type { ClusterView, VersionNode } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
+import { labelRoom } from '#simulator/trace/text/value-label.ts';
+import type { ClusterView, VersionNode } from '#simulator/trace/views/views.ts';
 import { type Chip, neutralChip, onlyName, onlyValue, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
 

@@ -1,7 +1,7 @@
 // The values that a lesson keeps on a node's card, struck out, although the node no longer stores them.
-import type { NodeId } from '../../../../base/ids';
-import { lostWrites } from '../../../../trace/facts/write-fate';
-import type { ClusterView, VersionNode } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { lostWrites } from '#simulator/trace/facts/write-fate.ts';
+import type { ClusterView, VersionNode } from '#simulator/trace/views/views.ts';
 
 export interface FormerValue {
   readonly status: 'lost' | 'replaced' | 'delivered';

@@ -1,7 +1,7 @@
 // During a join, the cards show sample keys in place of values: first on their old replicas, and then on the new node.
-import type { NodeId } from '../../../../base/ids';
-import { truncateMiddle } from '../../../../base/text/truncate';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { batchChip, isHeldBy, type MovingKey } from '../scene/moving-keys';
 import type { CardValue } from './card-values';
 

@@ -2,7 +2,7 @@
 
 import { Mail, Pause, Play, Power } from 'lucide-react';
 import { memo } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { useActions } from '../../../context/lab-context';

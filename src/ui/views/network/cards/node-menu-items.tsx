@@ -1,6 +1,6 @@
 // Menu items for the actions on one node.
-import type { NodeId } from '../../../../base/ids';
-import type { Action } from '../../../../course/exercises/exercise';
+import type { NodeId } from '#base/ids.ts';
+import type { Action } from '#course/exercises/exercise.ts';
 import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
 import { useActions, useView } from '../../../context/lab-context';
 import { powerVerb } from '../../../selectors/node-conditions';

@@ -1,6 +1,6 @@
 // What orders a version among the others: its vector clock or, under last-write-wins, its timestamp.
-import type { Settings } from '../../../../trace/events/event';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { clockText } from '../../../format/numbers';
 import { vectorClockText } from '../../../format/values';
 import { hasMisleadingClockOrder } from '../../../selectors/key-notes';

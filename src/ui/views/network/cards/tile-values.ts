@@ -1,7 +1,7 @@
 // What a tile shows of the selected key: the names of its versions if it is large, and otherwise their colours.
-import type { NodeId } from '../../../../base/ids';
-import type { KeyState } from '../../../../trace/facts/replicas';
-import type { VersionNode } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { KeyState } from '#simulator/trace/facts/replicas.ts';
+import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { versionColourIndex } from '../../../format/version-colours';
 import { smallTextEm } from '../../picture/card-text';
 import { textEm } from '../../picture/geometry/text-fit';

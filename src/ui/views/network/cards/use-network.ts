@@ -1,8 +1,8 @@
 // Places the nodes of a scene, and joins them with links.
 
 import { useMemo } from 'react';
-import type { NodeId } from '../../../../base/ids';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useLab } from '../../../context/lab-context';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';

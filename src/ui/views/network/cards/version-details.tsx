@@ -1,6 +1,6 @@
 // A version's whole value and its clock, which a click on its chip shows.
-import type { ValueSummary } from '../../../../trace/events/event';
-import { routeText } from '../../../../trace/text/version-names';
+import type { ValueSummary } from '#simulator/trace/events/event.ts';
+import { routeText } from '#simulator/trace/text/version-names.ts';
 import { announce } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { WholeValue } from '../../../components/whole-value';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import { ringOf } from '../../../../lab/settings/ring-queries';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { annotationsOf } from '../scene/annotations';
 import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';

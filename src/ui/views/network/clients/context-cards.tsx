@@ -1,8 +1,8 @@
 // The clients' cards in a lesson about versions: a request, the context that it sent or received, and what a get lacks.
 import { sort } from 'd3';
-import { itemsMissingFrom } from '../../../../trace/facts/item-changes';
-import { lostWrites } from '../../../../trace/facts/write-fate';
-import type { ClusterView } from '../../../../trace/views/views';
+import { itemsMissingFrom } from '#simulator/trace/facts/item-changes.ts';
+import { lostWrites } from '#simulator/trace/facts/write-fate.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useHiddenParts } from '../../../session/use-screen';
 import { ClockCounters, countersText } from '../../common/clock-counters';
 import { boxStyle, SMALL_TEXT } from '../../picture/card-text';

@@ -2,7 +2,7 @@
 import { cross, mean, range, sort } from 'd3';
 import { useContext, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { useLab, useQuietView } from '../../../context/lab-context';
 import { useScreen } from '../../../session/use-screen';
 import { formOf } from '../../../state/clients';

@@ -1,6 +1,6 @@
 // Lets the user choose a client by a click, and plug it into another node by dragging it or with the arrow keys.
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { announce } from '../../../announcer/announcer';
 import { useLab } from '../../../context/lab-context';
 import { adoptClient } from '../../../state/clients';

@@ -1,7 +1,7 @@
 // The network's title as a row of the recent keys. Choosing one shows it in the picture and in the form.
 import { ChevronDown, ClockAlert, Split } from 'lucide-react';
-import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView } from '../../../../trace/views/views';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { announce } from '../../../announcer/announcer';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';

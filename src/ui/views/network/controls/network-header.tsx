@@ -1,6 +1,6 @@
 // The row above the network: the key that the picture is about among the recent ones, the guarantees' indicator and the toolbar.
 import { type ReactNode, useContext } from 'react';
-import { shortKey } from '../../../../trace/text/short-value';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useViewControls } from '../../../context/view-controls';
 import { visibleComparisonRuns } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';

@@ -1,7 +1,7 @@
 // Opens a node's menu beside its card, after a click on its name or frame, or a right-click.
 
 import { useMemo } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { MenuContent } from '../../../components/menu-content';
 import { useScreen } from '../../../session/use-screen';
 import { WholeValues } from '../cards/card-chips';

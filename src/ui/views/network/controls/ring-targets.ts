@@ -1,6 +1,6 @@
 // Finds the ring element under the pointer. Priority: node, message, key, range, link, heat map slice.
-import type { NodeId } from '../../../../base/ids';
-import type { MessageView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 import { distanceToBox } from '../../picture/geometry/label-placement';
 import { nearestItem, nearestLink } from '../../picture/geometry/link-hits';
 import { distance, type Point, rangeAt, type Token, TURN } from '../../picture/geometry/ring-geometry';

@@ -3,9 +3,9 @@
 
 import { Scissors } from 'lucide-react';
 import type { ComponentProps } from 'react';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import { countOf } from '../../../../base/text/count-of';
-import type { ClusterView } from '../../../../trace/views/views';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { redoLabel } from '../../../actions/undo-choice';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';

@@ -1,11 +1,11 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import type { DiagramPart } from '../../../../course/parts';
-import { LOSS_REASONS, MESSAGE_NAMES } from '../../../../trace/text/message-names';
-import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView, MessageView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { LOSS_REASONS, MESSAGE_NAMES } from '#simulator/trace/text/message-names.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView, MessageView } from '#simulator/trace/views/views.ts';
 import { useView } from '../../../context/lab-context';
 import { durationText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';

@@ -1,7 +1,7 @@
 // The handle with which a token is dragged around the ring, or moved with the arrow keys.
 import { MoveHorizontal } from 'lucide-react';
 import { type KeyboardEvent, type PointerEvent, useContext } from 'react';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
 import { pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';

@@ -1,7 +1,7 @@
 // Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or encircles nodes.
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { useActions } from '../../../context/lab-context';
 import { pointerPosition } from '../../common/canvas';
 import { distance, type Point } from '../../picture/geometry/ring-geometry';

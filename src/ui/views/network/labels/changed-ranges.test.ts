@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { changedRanges } from './changed-ranges';
 
 const n1 = nodeId('n1');

@@ -1,6 +1,6 @@
 // During a ring change, names the old and new owners of the largest ranges that move.
-import type { NodeId } from '../../../../base/ids';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import type { NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import type { RingFrame } from '../scene/use-ring-frame';
 
 export interface ChangedRange {

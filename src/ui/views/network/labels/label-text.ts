@@ -1,4 +1,4 @@
-import { countOf } from '../../../../base/text/count-of';
+import { countOf } from '#base/text/count-of.ts';
 import { tokenLabel } from '../../picture/geometry/token-text';
 import { tokensToLabel } from '../layout/ring-mode';
 import { availabilityLabel } from '../scene/side-summary';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import { pick, type RandomStream, randomStream } from '../../../../base/random';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { defaultSettings } from '../../../../lab/settings/validate-settings';
+import { nodeId } from '#base/ids.ts';
+import { pick, type RandomStream, randomStream } from '#base/random.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { defaultSettings } from '#simulator/lab/settings/validate-settings.ts';
 import type { Size } from '../../../browser/use-size';
 import { centreOf, insetBox, labelPlacer } from '../../picture/geometry/label-placement';
 import { linkSegment } from '../../picture/geometry/message-paths';

@@ -1,7 +1,7 @@
 // Places all of the Overview's labels, as a pure function of what it shows.
 import { mean } from 'd3';
-import { countOf } from '../../../../base/text/count-of';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import { countOf } from '#base/text/count-of.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { nodeTextColour } from '../../../format/node-colours';
 import { type Label, type PlacedLabel, placeLabels } from '../../picture/geometry/label';
 import {

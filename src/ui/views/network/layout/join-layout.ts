@@ -1,5 +1,5 @@
 // During a join, the members stand in a column and the new node faces them, so that each sender has a long link of its own.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
 import { type CardStyle, cardHeight, cardSizes } from './card-sizes';
 import type { NetworkLayout } from './network-layout';

@@ -1,6 +1,6 @@
 import { cross, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../../../base/ids';
+import { type NodeId, nodeId } from '#base/ids.ts';
 import {
   type Box,
   boxesOverlap,

@@ -1,6 +1,6 @@
 // The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
 // It knows neither the key nor the request, so these cannot move a node.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { type Box, boxAround, centreOf, insetBox } from '../../picture/geometry/label-placement';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
 import { MAX_NODES_WITH_LINKS, type Point } from '../../picture/geometry/ring-geometry';

@@ -1,5 +1,5 @@
 // The layout of a picture of placement: the nodes stand inside the hash ring, each at its only token.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { boxAround } from '../../picture/geometry/label-placement';
 import { type Point, pointAtAngle, type RingLayout, TURN } from '../../picture/geometry/ring-geometry';
 import { spreadAroundRing } from '../../picture/geometry/token-positions';

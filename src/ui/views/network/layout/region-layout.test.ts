@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import { boxesOverlap, isBoxInside } from '../../picture/geometry/label-placement';
 import { layoutRegions } from './region-layout';
 

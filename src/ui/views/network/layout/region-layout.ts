@@ -1,6 +1,6 @@
 // The layout of a cluster with regions, a pure function from nodes to boxes: one panel for each region, far enough
 // apart for the link between each pair.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { MIN_FONT_PX } from '../../picture/card-text';
 import { type Box, boxAround, distanceToBox, insetBox } from '../../picture/geometry/label-placement';
 import type { NodeGroup } from '../../picture/geometry/node-groups';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import { pick, randomStream } from '../../../../base/random';
+import { nodeId } from '#base/ids.ts';
+import { pick, randomStream } from '#base/random.ts';
 import { distanceToBox } from '../../picture/geometry/label-placement';
 import { evenAngles } from '../../picture/geometry/ring-geometry';
 import { layoutProblems } from '../../picture/testing/layout-problems';

@@ -1,7 +1,7 @@
 // Decides the Overview's mode and divides its stage, as a pure function of the cluster's shape and the stage's size.
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
-import type { Ring } from '../../../../lab/settings/ring-queries';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
 import type { NetworkLayout } from './network-layout';
 import { layoutInsideRing } from './placement-layout';

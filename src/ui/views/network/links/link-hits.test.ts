@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import {
   clickedDirection,
   isInsidePolygon,

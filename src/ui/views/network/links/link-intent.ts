@@ -1,5 +1,5 @@
 // Determines the action and tooltip for a click on a link.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { clickedDirection, type LinkHit } from '../../picture/geometry/link-hits';
 import type { ShownLink } from '../scene/link-lines';
 

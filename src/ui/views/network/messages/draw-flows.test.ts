@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
+import { nodeId } from '#base/ids.ts';
 import type { ResolvedTheme } from '../../common/use-theme';
 import { type Box, boxAround, boxesOverlap } from '../../picture/geometry/label-placement';
 import { createMessagePaths } from '../../picture/geometry/message-paths';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import type { MessageKind } from '../../../../trace/events/event';
-import { beatsOf } from '../../../../trace/story/story';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 import { annotationsOf } from '../scene/annotations';
 import { movingKeys } from '../scene/moving-keys';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';

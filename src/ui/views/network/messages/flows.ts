@@ -1,10 +1,10 @@
 // Flows are the labelled movements between nodes: followed messages, timers, and the keys that a ring change moves.
-import type { NodeId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { truncateMiddle } from '../../../../base/text/truncate';
-import type { MessageKind } from '../../../../trace/events/event';
-import type { Beat } from '../../../../trace/story/beat';
-import type { ClusterView, MessageView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import type { MessageKind } from '#simulator/trace/events/event.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView, MessageView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../../format/numbers';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';

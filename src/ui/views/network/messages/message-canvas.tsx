@@ -1,7 +1,7 @@
 // Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 
 import { useContext, useEffect, useMemo, useRef } from 'react';
-import type { MessageView } from '../../../../trace/views/views';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { OnSlide, useScreen } from '../../../session/use-screen';

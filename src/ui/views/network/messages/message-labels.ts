@@ -1,11 +1,11 @@
 // The label of a followed message: what it is, and the value that it carries.
 
-import type { NodeId } from '../../../../base/ids';
-import { truncateMiddle } from '../../../../base/text/truncate';
-import { keyStateOf } from '../../../../trace/facts/replicas';
-import { MESSAGE_NAMES } from '../../../../trace/text/message-names';
-import { LABEL_CHARACTERS } from '../../../../trace/text/value-label';
-import type { ClusterView, MessageView, VersionNode } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { MESSAGE_NAMES } from '#simulator/trace/text/message-names.ts';
+import { LABEL_CHARACTERS } from '#simulator/trace/text/value-label.ts';
+import type { ClusterView, MessageView, VersionNode } from '#simulator/trace/views/views.ts';
 import { type Chip, neutralChip, putChip, siblingChips } from '../scene/value-chips';
 
 export interface MessageLabel {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, messageId, nodeId } from '../../../../base/ids';
-import type { MessageView } from '../../../../trace/views/views';
+import { labTime, messageId, nodeId } from '#base/ids.ts';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 import { nextInFlightTime, spriteOf, spritesAt } from './message-sprites';
 
 const flight = (end: MessageView['end'] = undefined): MessageView => ({

@@ -1,6 +1,6 @@
 // Computes each message's position on its link from its send time, due time and outcome.
-import type { MessageId } from '../../../../base/ids';
-import type { MessagesView, MessageView } from '../../../../trace/views/views';
+import type { MessageId } from '#base/ids.ts';
+import type { MessagesView, MessageView } from '#simulator/trace/views/views.ts';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { MESSAGE_STYLES } from '../../common/message-styles';
 

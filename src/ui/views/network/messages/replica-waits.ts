@@ -1,6 +1,6 @@
 // The responses that a request is waiting for. Each is drawn as a timer that runs out after `replicaTimeoutMs`.
-import type { NodeId } from '../../../../base/ids';
-import type { ClusterView, MessageView, RequestView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { ClusterView, MessageView, RequestView } from '#simulator/trace/views/views.ts';
 
 export interface ReplicaWait {
   /** The message that has had no response. Its timer started when it was sent. */

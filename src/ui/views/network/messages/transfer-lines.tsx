@@ -1,6 +1,6 @@
 // Draws each finished range transfer as an arrow in the new owner's colour. Its width and label give the number of keys.
 
-import type { ClusterView, TransferView } from '../../../../trace/views/views';
+import type { ClusterView, TransferView } from '#simulator/trace/views/views.ts';
 import { nodeColour } from '../../../format/node-colours';
 import { type Box, centreOf, nearestOnEdge } from '../../picture/geometry/label-placement';
 import { linkSegment, type Segment } from '../../picture/geometry/message-paths';

@@ -2,7 +2,7 @@
 // the side column so that the ring stays visible.
 
 import { memo, useState } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { useActions, useQuietView } from '../../../context/lab-context';

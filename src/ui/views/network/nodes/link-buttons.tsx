@@ -1,5 +1,5 @@
 // The links of one node in the accessible list, with buttons that cut and heal them.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { Button } from '../../../components/button';
 import { useActions, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';

@@ -1,6 +1,6 @@
 // Draws what lies behind groups of nodes: a panel for each side or datacenter, a partition's gaps, and quorums.
 import { memo } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { type Box, centreOf, insetBox } from '../../picture/geometry/label-placement';
 import type { Gap } from '../../picture/geometry/message-paths';
 import type { Panel } from '../layout/network-layout';

@@ -1,6 +1,6 @@
 // Where the labels of the links between regions stand. The links draw them, and the messages keep clear of them.
-import { offeredIn } from '../../../../trace/traffic/outcomes';
-import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
+import { offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import type { ClusterView, TrafficTotals } from '#simulator/trace/views/views.ts';
 import { type Box, boxAround, centreOf, labelPlacer } from '../../picture/geometry/label-placement';
 import { distanceToSegment } from '../../picture/geometry/link-hits';
 import { linkSegment, type Segment } from '../../picture/geometry/message-paths';

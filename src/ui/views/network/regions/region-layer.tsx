@@ -1,7 +1,7 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
 import { useMemo } from 'react';
-import type { NodeId } from '../../../../base/ids';
-import { countLackedKeys } from '../../../../trace/facts/datacenters';
+import type { NodeId } from '#base/ids.ts';
+import { countLackedKeys } from '#simulator/trace/facts/datacenters.ts';
 import type { LayerProps } from '../cards/use-network';
 import { panelLinks } from './region-labels';
 import { RegionLink } from './region-link';

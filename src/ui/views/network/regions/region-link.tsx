@@ -1,7 +1,7 @@
 // The link between two regions, with its latency or its cut. Selecting it opens a menu that changes either.
 import type { CSSProperties } from 'react';
-import { type Direction, directionBetween, isFullyCut } from '../../../../trace/facts/datacenters';
-import type { ClusterView } from '../../../../trace/views/views';
+import { type Direction, directionBetween, isFullyCut } from '#simulator/trace/facts/datacenters.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { toast } from '../../../browser/toast';
 import { Menu } from '../../../components/menu';
 import { ClusterActionMenuItem } from '../../../components/menu-item';

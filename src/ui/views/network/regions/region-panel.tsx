@@ -1,10 +1,10 @@
 // A region's name, state and switches, and below its nodes what its clients see.
 import { Cable, Play, Power, Unplug } from 'lucide-react';
-import { countOf } from '../../../../base/text/count-of';
-import { directionBetween, hasLiveNode, isFullyCut } from '../../../../trace/facts/datacenters';
-import { latencyText } from '../../../../trace/story/statements/traffic-text';
-import { offeredIn } from '../../../../trace/traffic/outcomes';
-import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
+import { countOf } from '#base/text/count-of.ts';
+import { directionBetween, hasLiveNode, isFullyCut } from '#simulator/trace/facts/datacenters.ts';
+import { latencyText } from '#simulator/trace/story/statements/traffic-text.ts';
+import { offeredIn } from '#simulator/trace/traffic/outcomes.ts';
+import type { ClusterView, TrafficTotals } from '#simulator/trace/views/views.ts';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';

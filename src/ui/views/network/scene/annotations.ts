@@ -1,17 +1,17 @@
 // What the ring says in words: a summary of each partition side, each client's last request and stored hints.
 
-import type { NodeId, RequestId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { countOf } from '../../../../base/text/count-of';
-import { joinWithAnd } from '../../../../base/text/format-list';
-import type { DiagramPart } from '../../../../course/parts';
-import { covers, versionId } from '../../../../trace/events/causality';
-import type { Settings, SiblingSummary } from '../../../../trace/events/event';
-import { returnedValues } from '../../../../trace/events/response-values';
-import { partitionStart } from '../../../../trace/facts/partition';
-import { isSampleRequest, isSampleUpdate } from '../../../../trace/story/sample-writes';
-import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { NodeId, RequestId } from '#base/ids.ts';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import type { Settings, SiblingSummary } from '#simulator/trace/events/event.ts';
+import { returnedValues } from '#simulator/trace/events/response-values.ts';
+import { partitionStart } from '#simulator/trace/facts/partition.ts';
+import { isSampleRequest, isSampleUpdate } from '#simulator/trace/story/sample-writes.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { durationText } from '../../../format/numbers';
 import { hasConflict, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { MAX_CLIENTS } from '../../../state/client-form';

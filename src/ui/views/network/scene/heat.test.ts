@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { create } from '../../../../lab/node-lab';
-import { ringOf } from '../../../../lab/settings/ring-queries';
+import { create } from '#simulator/lab/node-lab.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { computeHeatSlices } from '../../grid/heat-slices';
 import { layoutRing, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { SHADES, SLICES, shadeOf, sliceAt } from './heat';

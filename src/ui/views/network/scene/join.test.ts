@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import type { ClusterView } from '../../../../trace/views/views';
+import { nodeId } from '#base/ids.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { boxesOverlap } from '../../picture/geometry/label-placement';
 import { angleOf, TURN } from '../../picture/geometry/ring-geometry';
 import { joinRows } from '../cards/join-values';

@@ -1,8 +1,8 @@
 // Decides whether the picture is about a join, and finds the ranges that the new node stores.
-import type { NodeId } from '../../../../base/ids';
-import type { Ring } from '../../../../lab/settings/ring-queries';
-import type { Beat } from '../../../../trace/story/beat';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { angleOf, type RangeArc, TURN } from '../../picture/geometry/ring-geometry';
 import type { MovingKey } from './moving-keys';
 

@@ -1,5 +1,5 @@
 // How the stored keys are divided among the nodes, for lessons about balance.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import type { KeyDot } from './use-ring-scene';
 
 export interface KeyLoad {

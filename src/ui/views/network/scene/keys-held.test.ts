@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { foldOf } from '../../../../trace/testing/plain-view';
-import { node, sibling, stored, TraceBuilder } from '../../../../trace/testing/trace-builder';
+import { foldOf } from '#simulator/trace/testing/plain-view.ts';
+import { node, sibling, stored, TraceBuilder } from '#simulator/trace/testing/trace-builder.ts';
 import { listStoredKeys } from './keys-held';
 
 it('listStoredKeys lists keys stored in replicas or hints, and counts siblings that exist only in a hint', () => {

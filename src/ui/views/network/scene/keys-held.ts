@@ -1,6 +1,6 @@
 // Lists the keys stored in replicas or hints.
-import { keyStateOf } from '../../../../trace/facts/replicas';
-import type { ClusterView } from '../../../../trace/views/views';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 export interface HeldKey {
   readonly key: string;

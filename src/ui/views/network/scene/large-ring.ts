@@ -1,11 +1,11 @@
 // Decides whether the large hash ring has the stage: by the user's choice, during a ring change, or in a lesson on placement.
 
 import { useMemo } from 'react';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { DiagramPart } from '../../../../course/parts';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { sidesOf } from '../../../../trace/facts/partition';
-import type { Beat } from '../../../../trace/story/beat';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useNarration } from '../../../context/use-narration';

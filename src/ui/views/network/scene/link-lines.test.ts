@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../../base/ids';
-import { foldOf } from '../../../../trace/testing/plain-view';
-import { TraceBuilder } from '../../../../trace/testing/trace-builder';
+import { nodeId } from '#base/ids.ts';
+import { foldOf } from '#simulator/trace/testing/plain-view.ts';
+import { TraceBuilder } from '#simulator/trace/testing/trace-builder.ts';
 import { distanceToBox } from '../../picture/geometry/label-placement';
 import { layoutNetwork } from '../layout/network-layout';
 import { linksToShow } from './link-lines';

@@ -1,7 +1,7 @@
 // Selects the links to draw and computes their geometry and state.
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
-import type { ClusterView, LinksView } from '../../../../trace/views/views';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
+import type { ClusterView, LinksView } from '#simulator/trace/views/views.ts';
 import { type Box, distanceToBox } from '../../picture/geometry/label-placement';
 import type { LinkLine } from '../../picture/geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../../picture/geometry/message-paths';

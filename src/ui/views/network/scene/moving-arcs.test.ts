@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId } from '../../../../base/ids';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import { defaultSettings } from '../../../../lab/settings/validate-settings';
+import { labTime, nodeId } from '#base/ids.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import { defaultSettings } from '#simulator/lab/settings/validate-settings.ts';
 import { describeKeyMovement, movedKeyFraction } from '../../../selectors/ring-change-summary';
 import { TURN } from '../../picture/geometry/ring-geometry';
 import { arcsMovedByRingChange, arcsWithChangedOwner, showsRingChange } from './moving-arcs';

@@ -1,7 +1,7 @@
 // Computes the token ranges whose owner differs before and after a ring change (rule 5).
-import type { NodeId } from '../../../../base/ids';
-import type { Ring } from '../../../../lab/settings/ring-queries';
-import type { Beat } from '../../../../trace/story/beat';
+import type { NodeId } from '#base/ids.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import { angleOf, type Token, TURN } from '../../picture/geometry/ring-geometry';
 
 export interface MovingArc {

@@ -1,10 +1,10 @@
 // Chooses a few stored keys to illustrate a ring change, because drawing every stream at once cannot be read.
-import type { NodeId } from '../../../../base/ids';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import type { RingChange, Settings } from '../../../../trace/events/event';
-import { isFillKey } from '../../../../trace/story/sample-writes';
-import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { RingChange, Settings } from '#simulator/trace/events/event.ts';
+import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type Chip, neutralChip } from './value-chips';
 
 export interface MovingKey {

@@ -1,10 +1,10 @@
 // A node's status, for its marks on the ring, its card and the lists: its actual state and what its peers believe.
 
-import type { NodeId } from '../../../../base/ids';
-import { countOf } from '../../../../base/text/count-of';
-import { isCut, isResponsive } from '../../../../trace/facts/faults';
-import { MAX_OBSERVERS } from '../../../../trace/projections/membership';
-import type { ClusterView, NodeView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { isCut, isResponsive } from '#simulator/trace/facts/faults.ts';
+import { MAX_OBSERVERS } from '#simulator/trace/projections/membership.ts';
+import type { ClusterView, NodeView } from '#simulator/trace/views/views.ts';
 import { describePendingHints, hintsWaitingFor } from '../../../selectors/held-hints';
 import {
   clockAndDiskLabels,

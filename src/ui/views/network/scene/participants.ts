@@ -1,7 +1,7 @@
 // The nodes that take part in a request.
-import type { NodeId } from '../../../../base/ids';
-import { answeredInTime } from '../../../../trace/facts/replicas';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { answeredInTime } from '#simulator/trace/facts/replicas.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 
 /** A closed request awaits no replica, even if its coordinator crashed before they responded. */
 export function participantsOf(request: RequestView | undefined): ReadonlySet<NodeId> {

@@ -1,8 +1,8 @@
 // Names the sides of a network partition.
 
-import type { NodeId } from '../../../../base/ids';
-import { sidesOf } from '../../../../trace/facts/partition';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { sidesOf } from '#simulator/trace/facts/partition.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
 
 /** Returns the sides in the order of their first nodes, or none if the cuts leave the cluster connected. */

@@ -1,9 +1,9 @@
 // The keys that the network's title offers, and what each is marked with.
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import { homeReplicasOf } from '../../../../trace/facts/home-replicas';
-import { awaitsWrite, hasUntracedLoad, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
-import { isSampleRequest } from '../../../../trace/story/sample-writes';
-import type { ClusterView } from '../../../../trace/views/views';
+import { isLoadRequest } from '#base/load-request-ids.ts';
+import { homeReplicasOf } from '#simulator/trace/facts/home-replicas.ts';
+import { awaitsWrite, hasUntracedLoad, keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
+import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 export type KeyMark = 'siblings' | 'stale';
 

@@ -1,6 +1,6 @@
 // How the network draws the request that the screen is about.
-import type { RequestId } from '../../../../base/ids';
-import type { RequestView } from '../../../../trace/views/views';
+import type { RequestId } from '#base/ids.ts';
+import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../../common/moment';
 
 export interface RingChoices {

@@ -1,6 +1,6 @@
 // Where the selected key belongs: its token, its replicas and fallbacks, and the walk that finds them.
-import type { NodeId } from '../../../../base/ids';
-import { shortKey } from '../../../../trace/text/short-value';
+import type { NodeId } from '#base/ids.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { SMALL_RING_PX } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { tokenLabel } from '../../picture/geometry/token-text';

@@ -1,8 +1,8 @@
 // Removes the parts that a lesson hides from the network's scene and from a node's status. The drawing, the cards, the
 // tooltips and the spoken texts use the results.
-import type { NodeId } from '../../../../base/ids';
-import type { DiagramPart } from '../../../../course/parts';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
 import { type Beliefs, type NodeStatus, nodeStatus } from './node-status';
 import type { KeyPlacement } from './selected-key';

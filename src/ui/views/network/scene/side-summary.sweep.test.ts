@@ -1,11 +1,11 @@
 // Checks the summary shown for each partition side against real requests, before and after the failure detectors notice
 // the partition.
 import { expect, it } from 'vitest';
-import { randomStream } from '../../../../base/random';
-import { sweep } from '../../../../base/testing/sweep';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { create } from '../../../../lab/node-lab';
-import { ringOf } from '../../../../lab/settings/ring-queries';
+import { randomStream } from '#base/random.ts';
+import { sweep } from '#base/testing/sweep.ts';
+import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { annotationsOf, describeClient } from './annotations';
 import { latestQuorums } from './participants';
 import { partitionSides } from './partition-sides';

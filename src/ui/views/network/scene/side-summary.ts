@@ -1,10 +1,10 @@
 // Whether requests for a key would succeed on one side of a partition.
 
-import { RequestModel } from '../../../../analysis/what-if/request-model';
-import { configuredLinks } from '../../../../base/default-link';
-import type { NodeId } from '../../../../base/ids';
-import type { LinkSettings, Settings } from '../../../../trace/events/event';
-import type { ClusterView } from '../../../../trace/views/views';
+import { configuredLinks } from '#base/default-link.ts';
+import type { NodeId } from '#base/ids.ts';
+import { RequestModel } from '#simulator/analysis/what-if/request-model.ts';
+import type { LinkSettings, Settings } from '#simulator/trace/events/event.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { isResponsive } from '../../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-frame';
 

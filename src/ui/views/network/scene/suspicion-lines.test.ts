@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, type NodeId, nodeId } from '../../../../base/ids';
-import type { ClusterView, MemberStatusView } from '../../../../trace/views/views';
+import { labTime, type NodeId, nodeId } from '#base/ids.ts';
+import type { ClusterView, MemberStatusView } from '#simulator/trace/views/views.ts';
 import { layoutNetwork } from '../layout/network-layout';
 import { suspicionLines } from './suspicion-lines';
 

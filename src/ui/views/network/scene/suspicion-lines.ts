@@ -1,6 +1,6 @@
 // Computes one line for each node that suspects a peer, and one for each node that has marked the focused node down.
-import type { NodeId } from '../../../../base/ids';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Box } from '../../picture/geometry/label-placement';
 import { linkSegment, shiftSideways } from '../../picture/geometry/message-paths';
 import type { Point } from '../../picture/geometry/ring-geometry';

@@ -1,12 +1,12 @@
 // The part of the picture that changes only with membership, partitions or the container's size.
 
 import { useContext, useMemo } from 'react';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
-import { ringOf } from '../../../../lab/settings/ring-queries';
-import type { Settings } from '../../../../trace/events/event';
-import { nodesOfDatacenter } from '../../../../trace/facts/datacenters';
-import type { ClusterView } from '../../../../trace/views/views';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import type { NodeId } from '#base/ids.ts';
+import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../../browser/use-size';
 import { useLab } from '../../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../../context/nodes';

@@ -1,5 +1,5 @@
 // Reads the input of `ringModel` from the page, for the network and the figures beside it.
-import type { ClusterView } from '../../../../trace/views/views';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { displayedStep } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';

@@ -1,12 +1,12 @@
 // What the picture is about at this moment: the selected key, the followed request and the beat.
 
 import { useContext } from 'react';
-import type { NodeId } from '../../../../base/ids';
-import type { DiagramPart } from '../../../../course/parts';
-import { fallbacksOf } from '../../../../trace/facts/home-replicas';
-import type { Beat } from '../../../../trace/story/beat';
-import { isFillKey } from '../../../../trace/story/sample-writes';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { DiagramPart } from '#course/parts.ts';
+import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { useLab } from '../../../context/lab-context';
 import { currentScene } from '../../../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../../../session/use-screen';

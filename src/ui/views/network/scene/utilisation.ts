@@ -1,7 +1,7 @@
 // How busy a node is, in a cluster with `serviceRate`.
-import type { NodeId } from '../../../../base/ids';
-import { isResponsive } from '../../../../trace/facts/faults';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import { isResponsive } from '#simulator/trace/facts/faults.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 export type LoadLevel = 'normal' | 'high' | 'overloaded';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { create } from '../../../../lab/node-lab';
+import { create } from '#simulator/lab/node-lab.ts';
 import { chipsText, siblingChips } from './value-chips';
 
 it('the chips of siblings show the field in which they differ', async () => {

@@ -1,6 +1,6 @@
-import { versionId } from '../../../../trace/events/causality';
-import { versionLabel } from '../../../../trace/text/version-label';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { versionColourIndex } from '../../../format/version-colours';
 
 export interface Chip {

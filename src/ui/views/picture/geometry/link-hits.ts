@@ -1,5 +1,5 @@
 // Hit testing on the ring: the link under the pointer, the links a stroke crosses and the nodes a lasso encloses.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { distance, type Point } from './ring-geometry';
 
 /** The line segment between two nodes, from `a` on the edge of `from` to `b` on the edge of `to`. */

@@ -1,6 +1,6 @@
 // The lines between nodes. A line that crosses the gap of a partition has its middle there, where messages are lost.
-import type { NodeId } from '../../../../base/ids';
-import type { MessageView } from '../../../../trace/views/views';
+import type { NodeId } from '#base/ids.ts';
+import type { MessageView } from '#simulator/trace/views/views.ts';
 import { type Box, centreOf } from './label-placement';
 import type { NodeGroup } from './node-groups';
 import { distance, interpolatePoint, type Point } from './ring-geometry';

@@ -1,5 +1,5 @@
 // Named groups of nodes, such as the sides of a partition.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 
 export interface NodeGroup {
   readonly name: string;

@@ -1,8 +1,8 @@
 // Ring geometry, as pure functions of container size and tokens. Angles are radians clockwise from twelve o'clock, as
 // in d3. The smallest token is at the top.
 
-import { countWhile } from '../../../../base/collections';
-import type { NodeId } from '../../../../base/ids';
+import { countWhile } from '#base/collections.ts';
+import type { NodeId } from '#base/ids.ts';
 
 export interface Point {
   readonly x: number;

@@ -1,6 +1,6 @@
 // Positions things at their tokens, and moves them apart where tokens are crowded.
-import type { NodeId } from '../../../../base/ids';
-import type { Ring } from '../../../../lab/settings/ring-queries';
+import type { NodeId } from '#base/ids.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
 import { angleOf, TURN } from './ring-geometry';
 
 type Placement = Pick<Ring, 'tokens' | 'nodes' | 'slotOf'>;

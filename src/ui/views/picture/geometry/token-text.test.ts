@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { shortToken } from './token-text';
 
 describe("the selected key's label", () => {

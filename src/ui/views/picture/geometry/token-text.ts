@@ -1,6 +1,6 @@
 // The words for tokens, and for a node's place in a preference list.
-import type { Ring } from '../../../../lab/settings/ring-queries';
-import type { Settings } from '../../../../trace/events/event';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
 
 /** What each placement calls a token. */
 export const TOKEN_NOUNS: Readonly<Record<Settings['placement'], string>> = {

@@ -1,5 +1,5 @@
 // Finds overlap and clipping in a layout, for tests on random states.
-import type { RandomStream } from '../../../../base/random';
+import type { RandomStream } from '#base/random.ts';
 import type { Size } from '../../../browser/use-size';
 import { type Box, boxesOverlap, insetBox, isBoxInside } from '../geometry/label-placement';
 import type { Point } from '../geometry/ring-geometry';

@@ -1,6 +1,6 @@
 // Fits the hash ring into its room, and gives each bead its box and its look.
-import type { NodeId } from '../../../../base/ids';
-import { truncateMiddle } from '../../../../base/text/truncate';
+import type { NodeId } from '#base/ids.ts';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { NODE_LOOKS, type NodeLook, type PlacedLabel } from '../../picture/geometry/label';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
 import { clamp, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';

@@ -1,6 +1,6 @@
 // Chooses the tokens that are drawn as beads, and their angles. If all tokens fit, each has a place that no key changes.
 // Otherwise a lens magnifies the key's walk in place. Either way, the beads keep the order of their tokens.
-import { countWhile } from '../../../../base/collections';
+import { countWhile } from '#base/collections.ts';
 import { angleOf, clamp, rangeAt, type Token, TURN } from '../../picture/geometry/ring-geometry';
 import { spreadAngles } from '../../picture/geometry/token-positions';
 import { angleAfter, type Place, type Walk, type WalkStep } from './walk';

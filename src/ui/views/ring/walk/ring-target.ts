@@ -1,5 +1,5 @@
 // Finds what the pointer is on in a ring of beads: a key, a node's bead, or a place along the ring.
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId } from '#base/ids.ts';
 import { distanceToBox } from '../../picture/geometry/label-placement';
 import { nearestItem } from '../../picture/geometry/link-hits';
 import { distance, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';

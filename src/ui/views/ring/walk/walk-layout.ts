@@ -1,6 +1,6 @@
 // Completes a ring of beads with the words beside them. Ordinals stand outside the ring and notes inside, so that the
 // two do not read as one phrase. The start-up scripts do not include this file.
-import { truncateMiddle } from '../../../../base/text/truncate';
+import { truncateMiddle } from '#base/text/truncate.ts';
 import { type Label, NODE_LOOKS, type PlacedLabel, placeLabel } from '../../picture/geometry/label';
 import {
   around,

@@ -1,6 +1,6 @@
 // A key's clockwise walk: the tokens from its hash to its last replica or fallback, and why some are skipped (rule 4).
-import type { NodeId } from '../../../../base/ids';
-import type { Ring } from '../../../../lab/settings/ring-queries';
+import type { NodeId } from '#base/ids.ts';
+import type { Ring } from '#simulator/lab/settings/ring-queries.ts';
 import { angleOf, TURN } from '../../picture/geometry/ring-geometry';
 
 /** What a walk needs of a ring. A problem's ring has no cluster behind it. */

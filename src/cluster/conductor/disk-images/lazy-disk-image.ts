@@ -1,7 +1,0 @@
-// Loads the disk export and import code on first use.
-import { lazyLoad } from '../../../base/lazy-load';
-
-export const loadDiskImageModule = lazyLoad(async () => {
-  const { packDisk, unpackDisk } = await import('./disk-image');
-  return { packDisk, unpackDisk };
-});

@@ -1,0 +1,185 @@
+// The Storage view's headline: the get, put, flush, compaction or replay that a node's engine did last.
+
+import { assertUnreachable } from '#base/assert.ts';
+import type { NodeId } from '#base/ids.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { shortKey } from '../text/short-value';
+import type { ClusterView, StorageContents, StorageView } from '../views/views';
+import type { Entry, FollowedRead, ReadStep } from './read-steps';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from './record-text';
+
+interface ReadCost {
+  /** The key as it is shown. */
+  readonly name: string;
+  /** False for the path that a read would take. */
+  readonly tookPlace: boolean;
+  /** The data blocks that the read searched, and how many of them came from the block cache. */
+  readonly blocks: number;
+  readonly cached: number;
+}
+
+export type StorageHeadline = { readonly node: NodeId } & (
+  | { readonly kind: 'empty' | 'unknown' | 'imported' | 'replayed' }
+  | { readonly kind: 'down'; readonly isEmpty: boolean }
+  | ({ readonly kind: 'found'; readonly place: ReadStep['place']; readonly isDeleted: boolean } & ReadCost)
+  | ({ readonly kind: 'not-found'; readonly falsePositives: number } & ReadCost)
+  | { readonly kind: 'corrupt' | 'untraceable'; readonly name: string; readonly place: ReadStep['place'] }
+  | { readonly kind: 'put'; readonly name: string; readonly entry: Entry }
+  | { readonly kind: 'flushed'; readonly table: number }
+  | { readonly kind: 'compacting'; readonly inputs: number; readonly level: number }
+  | { readonly kind: 'compacted'; readonly inputs: number; readonly level: number; readonly dropped: number }
+  | { readonly kind: 'contents'; readonly tables: number; readonly percentFull: number }
+);
+
+export interface Engine {
+  readonly view: ClusterView;
+  readonly node: NodeId;
+  /** Undefined if the engine could not be inspected. */
+  readonly contents: StorageContents | undefined;
+  /** The read on display. */
+  readonly read: FollowedRead | undefined;
+  /** If false, the last flush or compaction stays the subject while puts follow it. */
+  readonly followsPuts: boolean;
+}
+
+export const isClientRecord = ({ key }: Pick<Entry, 'key'>): boolean => /^[dh]\//.test(key);
+
+export function storageHeadline({ view, node, contents, read, followsPuts }: Engine): StorageHeadline {
+  const storage = view.storage.get(node);
+  const own = view.nodes.get(node);
+  if (storage === undefined) return { node, kind: own?.state === 'live' ? 'empty' : 'unknown' };
+  if (storage.imported !== undefined) return { node, kind: 'imported' };
+
+  const nameOf = (record: string) => shortKey(recordKeyLabel(record), view.versions.keys(), 32).text;
+  if (read !== undefined) return readHeadline(node, nameOf(read.key), read);
+
+  const tables = (contents?.tables.filter(({ isDurable }) => storage.isOpen || isDurable) ?? storage.tables).length;
+  if (!storage.isOpen)
+    return { node, kind: 'down', isEmpty: tables === 0 && storage.logBytes + storage.olderLogBytes === 0 };
+  if (storage.merging !== undefined)
+    return { node, kind: 'compacting', inputs: storage.merging.inputs.length, level: storage.merging.outputLevel };
+
+  const change = latestChange(node, storage, own?.since ?? 0);
+  // A put that caused the flush or compaction was accepted before it.
+  const entry = followsPuts ? lastPut(contents) : undefined;
+  if (entry !== undefined && (change === undefined || acceptedAt(view, entry) > change.at))
+    return { node, kind: 'put', name: nameOf(entry.key), entry };
+  if (change !== undefined) return change.headline;
+
+  const listing = contents?.memtable.listing;
+  const holdsNoKey = listing?.total === listing?.entries.length && listing?.entries.some(isClientRecord) === false;
+  if (tables === 0 && contents?.immutable === undefined && holdsNoKey) return { node, kind: 'empty' };
+
+  const share = (contents?.memtable.bytes ?? storage.memtableBytes) / Math.max(1, storage.memtableLimitBytes);
+  return { node, kind: 'contents', tables, percentFull: Math.min(100, Math.round(100 * share)) };
+}
+
+function latestChange(node: NodeId, { lastFlush, lastMerge, isReplayed }: StorageView, startedAt: number) {
+  const changes: { readonly at: number; readonly headline: StorageHeadline }[] = [];
+  if (lastFlush) changes.push({ at: lastFlush.at, headline: { node, kind: 'flushed', table: lastFlush.table } });
+  if (lastMerge) {
+    const { at, inputs, outputLevel: level, droppedVersions: dropped } = lastMerge;
+    changes.push({ at, headline: { node, kind: 'compacted', inputs: inputs.length, level, dropped } });
+  }
+  if (isReplayed) changes.push({ at: startedAt, headline: { node, kind: 'replayed' } });
+
+  return changes.sort((a, b) => a.at - b.at).at(-1);
+}
+
+/** The last value or hint in the log of the current memtable. */
+function lastPut(contents: StorageContents | undefined): Entry | undefined {
+  const [log] = contents === undefined || 'unlisted' in contents.logs ? [] : contents.logs;
+  const entry = log?.listing.entries.findLast(isClientRecord);
+  return entry?.value === undefined ? undefined : entry;
+}
+
+function acceptedAt({ versions }: ClusterView, { key: record, value }: Entry): number {
+  const history = versions.get(clientKeyOfRecord(record) ?? hintOfRecord(record)?.key ?? '');
+  const times = value?.siblings.map(({ dot }) => history?.versions.get(`${dot.actor}:${dot.counter}`)?.mintedAt ?? 0);
+  return Math.max(0, ...(times ?? []));
+}
+
+function readHeadline(node: NodeId, name: string, { tookPlace, steps, isDeleted }: FollowedRead): StorageHeadline {
+  const searched = steps.filter(({ outcome, block }) => block !== undefined && outcome !== 'filtered');
+  const cached = searched.filter(({ cache }) => cache === 'hit').length;
+  const cost = { node, name, tookPlace, blocks: searched.length, cached };
+
+  const { outcome, place = 'memtable' } = steps.at(-1) ?? {};
+  if (outcome === 'found') return { ...cost, kind: 'found', place, isDeleted };
+  if (outcome === 'corrupt') return { node, kind: 'corrupt', name, place };
+  if (outcome === 'over-limit' || outcome === 'unreadable') return { node, kind: 'untraceable', name, place };
+
+  const falsePositives = steps.filter((step) => step.outcome === 'false-positive').length;
+  return { ...cost, kind: 'not-found', falsePositives };
+}
+
+export const entriesText = (count: number, adjective = ''): string =>
+  `${count.toLocaleString('en')} ${adjective}${count === 1 ? 'entry' : 'entries'}`;
+
+export const readLocationText = (place: ReadStep['place']): string =>
+  typeof place === 'number' ? `SSTable ${place}` : place === 'memtable' ? 'the memtable' : 'the immutable memtable';
+
+function costText({ tookPlace, blocks, cached }: ReadCost): string {
+  if (blocks === 0) return 'without a disk read';
+  if (blocks === cached) return 'using its block cache';
+  return `with ${countOf(blocks - cached, tookPlace ? 'disk read' : 'block read')}`;
+}
+
+/** The headline while the picture is still playing the operation. It does not give away the result. */
+export function operationInProgressText(headline: StorageHeadline): string {
+  const { node, kind } = headline;
+  if (kind === 'found' || kind === 'not-found') return `${node} is looking for “${headline.name}”`;
+  if (kind === 'flushed') return `${node} is flushing a full memtable`;
+  return storageHeadlineText(kind === 'compacted' ? { ...headline, kind: 'compacting' } : headline);
+}
+
+export function storageHeadlineText(headline: StorageHeadline): string {
+  const { node } = headline;
+  switch (headline.kind) {
+    case 'empty':
+      return `${node} stores no key yet`;
+    case 'unknown':
+      return `The disk of ${node} is unknown until it starts`;
+    case 'imported':
+      return `${node} reads its imported disk when it starts`;
+    case 'down':
+      return headline.isEmpty ? `${node} is down, and its disk is empty` : `${node} is down: only its disk remains`;
+    case 'replayed':
+      return `${node} rebuilt its memtable from the write-ahead log`;
+
+    case 'found': {
+      const { name, tookPlace, isDeleted, place } = headline;
+      const what = `${isDeleted ? 'a tombstone for ' : ''}“${name}”`;
+      return `${node} ${tookPlace ? 'found' : 'would find'} ${what} in ${readLocationText(place)} ${costText(headline)}`;
+    }
+    case 'not-found': {
+      const { name, tookPlace, falsePositives } = headline;
+      const verdict = `${node} ${tookPlace ? 'did not find' : 'would not find'} “${name}”`;
+      if (falsePositives === 0) return `${verdict}, ${costText(headline)}`;
+      const wasted = `${countOf(falsePositives, 'false positive')} ${tookPlace ? 'wasted' : 'would waste'}`;
+      return `${verdict}: ${wasted} ${countOf(falsePositives, 'block read')}`;
+    }
+    case 'corrupt':
+      return `A read of “${headline.name}” on ${node} would fail: ${readLocationText(headline.place)} is corrupt`;
+    case 'untraceable':
+      return `A read of “${headline.name}” on ${node} cannot be traced beyond ${readLocationText(headline.place)}`;
+
+    case 'put':
+      return `${node} wrote “${headline.name}” to its log, then to its memtable`;
+    case 'flushed':
+      return `${node} flushed a full memtable to SSTable ${headline.table}`;
+    case 'compacting':
+      return `${node} is compacting ${countOf(headline.inputs, 'SSTable')} into level ${headline.level}`;
+    case 'compacted': {
+      const { inputs, level, dropped } = headline;
+      const result = dropped === 0 ? `into level ${level}` : `and dropped ${entriesText(dropped, 'obsolete ')}`;
+      return `${node} compacted ${countOf(inputs, 'SSTable')} ${result}`;
+    }
+    case 'contents': {
+      const tables = headline.tables === 0 ? 'no SSTables' : countOf(headline.tables, 'SSTable');
+      return `${node} has ${tables}, and its memtable is ${headline.percentFull || 'under 1'} % full`;
+    }
+    default:
+      return assertUnreachable(headline);
+  }
+}

@@ -1,0 +1,50 @@
+// Statements about one node's storage engine.
+import type { NodeId } from '#base/ids.ts';
+import { countText } from '../../text/units';
+import { type KeyName, type Named, versionsText } from './terms';
+
+type OfNode = { readonly node: NodeId };
+/** A number identifies an SSTable. */
+type Place = 'memtable' | 'immutable' | number;
+
+export const STORAGE_WORDINGS = {
+  'log-appended': ({ node, versions }: OfNode & { versions: readonly Named[] }) =>
+    [versionsText(versions), 'the write'].map(
+      (what) => `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`,
+    ),
+  'place-searched': searchText,
+  'memtable-filling': ({ node }: OfNode) => `Large sample values are written to ${node}, to fill its memtable.`,
+  'memtable-full': ({ node }: OfNode) =>
+    `${node}’s full memtable becomes immutable, and a new memtable takes the writes.`,
+  'memtable-flushed': ({ node, table }: OfNode & { table: number }) =>
+    `${node} flushes its full memtable to a sorted file on disk, SSTable ${table}.`,
+  'compaction-started': (start: OfNode & { level: number; isFull: boolean; inputs: number; outputLevel: number }) =>
+    `Level ${start.level} ${start.isFull ? 'has too many SSTables' : 'is too large'}, so ${start.node} starts to merge ${countText(start.inputs, 'SSTable')} into level ${start.outputLevel}.`,
+  'compaction-ended': ({
+    node,
+    inputs,
+    outputs,
+    dropped,
+  }: OfNode & { inputs: number; outputs: number; dropped: number }) =>
+    `${node} has merged ${countText(inputs, 'SSTable')} into ${outputs} and dropped ${countText(dropped, 'obsolete entry', 'obsolete entries')}.`,
+
+  'memtable-lost': ({ node }: OfNode) =>
+    `The crash erases ${node}’s memtable, which was only in memory. Its files on disk remain.`,
+  'log-replayed': ({ node }: OfNode) => `${node} replays its write-ahead log from disk to rebuild its memtable.`,
+  'corruption-found': ({ node, where }: OfNode & { where: string }) =>
+    `${node} finds corrupt data on its disk, in ${where}.`,
+};
+
+/** `isSkipped` is set if a table's Bloom filter rules the key out. */
+function searchText(search: OfNode & { key: KeyName; place: Place; isFound: boolean; isSkipped: boolean }): string {
+  const { node, place, isFound, isSkipped } = search;
+  const key = `“${search.key.text}”`;
+  if (typeof place !== 'number') {
+    const memtable = place === 'memtable' ? 'its memtable first' : 'its immutable memtable';
+    return `${node} looks for ${key} in ${memtable}, and ${isFound ? 'finds it' : 'does not find it'}.`;
+  }
+
+  const filter = `The Bloom filter of SSTable ${place} says`;
+  if (isSkipped) return `${filter} “absent”, so ${node} does not read that file.`;
+  return `${filter} “maybe”, ${isFound ? `so ${node} reads one block and finds ${key}` : `but the file lacks ${key}: a false positive`}.`;
+}
