@@ -152,7 +152,7 @@ const generalRules = [
   {
     name: 'node-only-in-cli',
     comment:
-      'Node built-ins exist only in src/cli, the classroom server and tests: everything else also runs in a browser.',
+      'Node built-ins exist only in src/simulator/cli, the classroom server and tests: everything else also runs in a browser.',
     severity: 'error',
     from: { path: '^src/', pathNot: [inside('(cli|classroom/server)'), TESTS] },
     to: { dependencyTypes: ['core'] },

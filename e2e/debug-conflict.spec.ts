@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
+import { checkMerge } from '#app/entrypoints/testing.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 

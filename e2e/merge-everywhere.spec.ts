@@ -2,11 +2,11 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
+import { checkMerge } from '#app/entrypoints/testing.ts';
+import { runDebugCall } from '#debugger/conflicts/calls/debug-run.ts';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import type { SettingsInput } from '#store/protocol/settings.ts';
-import { runDebugCall } from '../src/conflicts/calls/debug-run';
-import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet } from './support/lab-page';
 import { CONFLICT, MERGE_SOURCES } from './support/merge-sources';
 import { expect, test } from './support/test';

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execaSync } from 'execa';
 import { unzipSync } from 'fflate';
-import { serve } from '../src/cli/serve.mjs';
+import { serve } from '#simulator/cli/serve.mjs';
 import { startHostSite } from './support/host-site';
 import { liveNodes, showTab } from './support/lab-page';
 import { expect, ownOrigins, test } from './support/test';

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { serve } from '../src/cli/serve.mjs';
+import { serve } from '#simulator/cli/serve.mjs';
 import { startHostSite } from './support/host-site';
 import { inPage, toast } from './support/lab-page';
 import { asksBeforeClosing, logInAgain, storedWork } from './support/stored-work';

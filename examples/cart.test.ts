@@ -1,8 +1,8 @@
 // A cart service, tested against a partition: `npm run unit -- examples/cart.test.ts` in a checkout. In
 // your own project, import the test helpers from 'ringside-lab/testing'.
 import { expect, test } from 'vitest';
-import type { LabClient } from '../src/entrypoints/index';
-import { withCluster } from '../src/entrypoints/testing';
+import type { LabClient } from '#app/entrypoints/index.ts';
+import { withCluster } from '#app/entrypoints/testing.ts';
 
 type Cart = readonly string[];
 

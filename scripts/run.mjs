@@ -21,6 +21,6 @@ if (packsLibrary) {
 }
 
 const isFile = name.endsWith('.ts');
-const bundle = isFile ? temporaryBundle(name, keepsModules) : keptBundle('src/cli/npm-run.ts');
+const bundle = isFile ? temporaryBundle(name, keepsModules) : keptBundle('src/app/cli/npm-run.ts');
 if (isFile) process.argv = [process.execPath, bundle, ...args];
 await import(pathToFileURL(bundle).href);

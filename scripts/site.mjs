@@ -25,7 +25,7 @@ for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).sort
 
 const target = resolve(process.env.INIT_CWD ?? '', name);
 const { tsImport } = await import('tsx/esm/api');
-const { OutputFiles } = await tsImport('../src/cli/output-files.ts', import.meta.url);
+const { OutputFiles } = await tsImport('../src/simulator/cli/output-files.ts', import.meta.url);
 
 function isSiteZip() {
   try {

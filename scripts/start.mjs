@@ -1,6 +1,7 @@
 // `npm start`: installs, builds and serves the page. Works in a fresh clone with only Node installed.
-import { PAGE_ARGUMENTS, pageOptions, servePage } from '../src/cli/page.mjs';
-import { rejectSwallowedOptions } from '../src/cli/swallowed-options.mjs';
+
+import { rejectSwallowedOptions } from '../src/app/cli/swallowed-options.mjs';
+import { PAGE_ARGUMENTS, pageOptions, servePage } from '../src/simulator/cli/page.mjs';
 import { dist, ensureBuild } from './build.mjs';
 import { ensurePackages, requireNode } from './install.mjs';
 

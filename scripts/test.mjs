@@ -3,7 +3,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { rejectSwallowedOptions } from '../src/cli/swallowed-options.mjs';
+import { rejectSwallowedOptions } from '../src/app/cli/swallowed-options.mjs';
 import { ensurePackages, requireNode } from './install.mjs';
 import { parseOptions, USAGE } from './test/options.mjs';
 import { totalsLine } from './test/reports.mjs';

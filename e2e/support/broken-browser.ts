@@ -2,8 +2,8 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { serve } from '#simulator/cli/serve.mjs';
 import { dist } from '../../scripts/build.mjs';
-import { serve } from '../../src/cli/serve.mjs';
 import { ownOrigins } from './test';
 
 export async function serveWithWorkerPrelude(line: string) {

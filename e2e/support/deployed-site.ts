@@ -5,8 +5,8 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { staticFileHandler } from '#simulator/cli/static-files.mjs';
 import { dist } from '../../scripts/build.mjs';
-import { staticFileHandler } from '../../src/cli/static-files.mjs';
 import { ownOrigins } from './test';
 
 const BASE = 'courses/db 101';

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { openDatabase } from '../../src/cli/couchdb-client';
-import { scanDatabase } from '../../src/cli/couchdb-scan';
-import { bundleModule } from '../../src/cli/testing/bundle-module';
-import { listSummary } from '../../src/conflicts/checker/conflict-list';
+import { openDatabase } from '#debugger/cli/couchdb-client.ts';
+import { scanDatabase } from '#debugger/cli/couchdb-scan.ts';
+import { listSummary } from '#debugger/conflicts/checker/conflict-list.ts';
+import { bundleModule } from '#simulator/cli/testing/bundle-module.ts';
 import { startCouchDb } from '../suites/databases/couchdb-server';
 import { BUG, FIX } from '../suites/databases/guide';
 
@@ -75,7 +75,9 @@ try {
   await store(fewer, documentCount, ['a'], list);
   const { conflicts } = await scanAndPrintHeap(documentCount);
 
-  const { ModuleThread }: typeof import('../../src/cli/merge-module') = await import(pathToFileURL(bundle.file).href);
+  const { ModuleThread }: typeof import('#debugger/cli/merge-module.ts') = await import(
+    pathToFileURL(bundle.file).href
+  );
   for (let round = 0; round < Number(values.rounds); round++) {
     const direct = await secondsOf(readDirectly);
     const scan = await secondsOf(() => scanDatabase(read));

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
-import { serve } from '../../src/cli/serve.mjs';
+import { serve } from '../../src/simulator/cli/serve.mjs';
 import { root } from '../install.mjs';
 import { browserLaunchOptions } from './find-browser.mjs';
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serve } from '../../src/cli/serve.mjs';
+import { serve } from '../../src/simulator/cli/serve.mjs';
 import { detectStorageBackend, findBrowserOfKind, KINDS } from './browser-kinds.mjs';
 import { startPlainBrowser } from './plain-browser.mjs';
 

@@ -48,10 +48,10 @@ test('a project that follows the import rules has no violations', () => {
       "import type { Thing } from '../../protocol/value';\nexport type Other = Thing | import('../../protocol/value').Thing;\n",
     'src/simulator/lab/node-lab.ts':
       "import { b } from '../protocol/value';\nexport const lab = b;\nexport type Lab = number;\n",
-    'src/entrypoints/a.ts': "import type { Lab } from '../lab/node-lab';\nexport const scenario: Lab = 1;\n",
+    'src/app/entrypoints/a.ts': "import type { Lab } from '../lab/node-lab';\nexport const scenario: Lab = 1;\n",
     'src/ui/main.tsx':
       "import { useState } from 'react';\nimport { lab } from '../lab/node-lab';\nexport const Main = () => <p>import {useState(lab)}</p>;\n",
-    'src/cli/lab.ts':
+    'src/simulator/cli/lab.ts':
       "import { readFileSync } from 'node:fs';\nimport { lab } from '../lab/node-lab';\nreadFileSync(String(lab));\n",
   });
   expect(violations).toEqual([]);

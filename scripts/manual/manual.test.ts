@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createProgram, optionNames } from '../../src/cli/subcommands';
+import { createProgram, optionNames } from '#app/cli/subcommands.ts';
 import { root } from '../install.mjs';
 import { type CodeBlock, codeBlocksOf, completeProgram, normaliseOutput, outputPattern, wordsOf } from './code-blocks';
 import { readerFilesOf } from './reader-files';

@@ -1,7 +1,7 @@
 // Twenty correct merges and a subtly buggy variant of each, written from docs/merge-reference.md without reading the checker.
 // @module-tag nightly
 import { describe, expect, test } from 'vitest';
-import { checkMerge } from '../entrypoints/testing';
+import { checkMerge } from '#app/entrypoints/testing.ts';
 
 const HELPERS = `
 const text = (x) => String(JSON.stringify(x));

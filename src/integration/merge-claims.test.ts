@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import { parseMergeCheck } from '#debugger/conflicts/checker/check-input.ts';
+import { runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { ownReportText } from '#debugger/conflicts/checker/report.ts';
+import { draftExpected } from '#debugger/conflicts/copied-test/draft.ts';
+import { findJsonStrings } from '#debugger/conflicts/model/json-strings.ts';
 import { readConflictExport } from '#simulator/interop/data/database-export.ts';
-import { parseMergeCheck } from '../conflicts/checker/check-input';
-import { runOwnCheck } from '../conflicts/checker/check-merge';
-import { ownReportText } from '../conflicts/checker/report';
-import { draftExpected } from '../conflicts/copied-test/draft';
-import { findJsonStrings } from '../conflicts/model/json-strings';
 
 const call = 'merge(base, local, remote)';
 

@@ -9,16 +9,16 @@ import { transform } from 'sucrase';
 import { expect, it, onTestFinished } from 'vitest';
 import { getOrInsert } from '#base/collections.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { runDebugCall } from '../conflicts/calls/debug-run';
-import { runModuleCall } from '../conflicts/calls/module-run';
-import { type MergeCheckInput, parseMergeCheck } from '../conflicts/checker/check-input';
-import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
-import { checkOwnConflict, withReportedVerdict } from '../conflicts/checker/own-check';
-import { isDoubtful, type Verdict } from '../conflicts/checker/verdict';
-import { draftExpected } from '../conflicts/copied-test/draft';
-import { writeTest } from '../conflicts/copied-test/test-source';
-import { IGNORED_IMPORT } from '../conflicts/ignored-import';
-import { mentionsJsonParse } from '../conflicts/model/json-strings';
+import { runDebugCall } from '#debugger/conflicts/calls/debug-run.ts';
+import { runModuleCall } from '#debugger/conflicts/calls/module-run.ts';
+import { type MergeCheckInput, parseMergeCheck } from '#debugger/conflicts/checker/check-input.ts';
+import { runMergeCheck, runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { checkOwnConflict, withReportedVerdict } from '#debugger/conflicts/checker/own-check.ts';
+import { isDoubtful, type Verdict } from '#debugger/conflicts/checker/verdict.ts';
+import { draftExpected } from '#debugger/conflicts/copied-test/draft.ts';
+import { writeTest } from '#debugger/conflicts/copied-test/test-source.ts';
+import { IGNORED_IMPORT } from '#debugger/conflicts/ignored-import.ts';
+import { mentionsJsonParse } from '#debugger/conflicts/model/json-strings.ts';
 
 /** The conflict files that have a function, in the file itself or in a module beside it. The command's tests run `own-conflict`. */
 const FIXTURES = readdirSync(fixturePath('merging'), { recursive: true, encoding: 'utf8' })

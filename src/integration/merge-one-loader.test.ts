@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import { runDebugCall } from '#debugger/conflicts/calls/debug-run.ts';
+import { runMergeCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { checkOwnConflict } from '#debugger/conflicts/checker/own-check.ts';
+import { IGNORED_IMPORT } from '#debugger/conflicts/ignored-import.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';
-import { runDebugCall } from '../conflicts/calls/debug-run';
-import { runMergeCheck } from '../conflicts/checker/check-merge';
-import { checkOwnConflict } from '../conflicts/checker/own-check';
-import { IGNORED_IMPORT } from '../conflicts/ignored-import';
 
 const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/one-loader', `${name}.json`), 'utf8'));
 

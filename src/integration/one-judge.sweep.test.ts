@@ -3,12 +3,12 @@
 import { expect, it } from 'vitest';
 import { pick, type RandomStream, randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
+import { runDebugCall } from '#debugger/conflicts/calls/debug-run.ts';
+import { runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { judgeList } from '#debugger/conflicts/checker/judge-list.ts';
+import { checkOwnConflict } from '#debugger/conflicts/checker/own-check.ts';
+import type { FieldSpec, FieldType, ModelSpec } from '#debugger/conflicts/model/model-spec.ts';
 import type { Json } from '#store/protocol/value.ts';
-import { runDebugCall } from '../conflicts/calls/debug-run';
-import { runOwnCheck } from '../conflicts/checker/check-merge';
-import { judgeList } from '../conflicts/checker/judge-list';
-import { checkOwnConflict } from '../conflicts/checker/own-check';
-import type { FieldSpec, FieldType, ModelSpec } from '../conflicts/model/model-spec';
 
 /** One field of a conflict. `fields` has its declarations, by their paths below it. */
 interface Drawn {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
-import { runMergeCheck, runOwnCheck } from '../../../src/conflicts/checker/check-merge';
+import { runMergeCheck, runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
 import { installLibraries, LIBRARIES, type Trial } from './libraries';
 
 type Library = keyof typeof LIBRARIES;

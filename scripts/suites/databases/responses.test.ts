@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { thrownMessage } from '#base/lab-error.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import { runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
 import { obstacleOf, readConflictExport } from '#simulator/interop/data/database-export.ts';
-import { runOwnCheck } from '../../../src/conflicts/checker/check-merge';
 import { BUG, CALL, FIX, moduleOf } from './guide';
 
 const textOf = (name: string) => readFileSync(fixturePath('couchdb', name), 'utf8');

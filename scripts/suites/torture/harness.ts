@@ -5,7 +5,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { serve } from '../../../src/cli/serve.mjs';
+import { serve } from '#simulator/cli/serve.mjs';
 import { type BrowserKind, type PlainBrowser, startPlainBrowser } from '../../browsers/plain-browser.mjs';
 import { dist, ensureBuild } from '../../build.mjs';
 import { root } from '../../install.mjs';

@@ -39,4 +39,4 @@ export async function startClassProcess(
 }
 
 /** The command line that runs the `class` subcommand from source. The working directory must be the project's root. */
-export const CLASS_FROM_SOURCE = [process.execPath, '--import', 'tsx', 'src/cli/npm-run.ts', 'class'];
+export const CLASS_FROM_SOURCE = [process.execPath, '--import', 'tsx', 'src/app/cli/npm-run.ts', 'class'];

@@ -1,8 +1,8 @@
 // Plants a bug in the protocol, and checks what a user of the library is told.
 import { afterEach, expect, test, vi } from 'vitest';
+import { withCluster } from '#app/entrypoints/testing.ts';
 import { assert } from '#base/assert.ts';
 import * as invariants from '#store/protocol/versions/invariants.ts';
-import { withCluster } from '../../entrypoints/testing';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -1,6 +1,7 @@
 // After a reload, the views and the clients continue from the restored history.
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
+import { findSiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
 import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
 import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
 import { replayWithHistory } from '#simulator/lab/node-lab.ts';
@@ -8,7 +9,6 @@ import { branchOf } from '#simulator/lab/runs/branch.ts';
 import { captureRun } from '#simulator/lab/runs/run-file.ts';
 import { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';
-import { findSiblingAncestry } from '../../conflicts/common-ancestor';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
 

@@ -47,7 +47,7 @@ const BuilderPage = lazyPage(async () =>
 );
 const GradingPage = lazyPage(async () => (await import('../features/teaching/gradebook/grading-page')).GradingPage);
 const ProblemPage = lazyPage(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
-const ConflictPage = lazyPage(async () => (await import('../features/debugger/conflict-page')).loadConflictPage());
+const ConflictPage = lazyPage(async () => (await import('#debugger/page/conflict-page.tsx')).loadConflictPage());
 const ComparePage = lazyPage(async () => (await import('../features/laboratory/compare/compare-page')).ComparePage);
 const HandoutPage = lazyPage(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
 

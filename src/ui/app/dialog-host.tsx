@@ -3,7 +3,6 @@
 import { useEffect } from 'react';
 import { lazyComponent } from '../browser/lazy-component';
 import { useViewSelector } from '../context/lab-context';
-import { ResolveDialog } from '../features/debugger/resolve-dialog';
 import { CommandPalette } from '../features/laboratory/command-palette/command-palette';
 import { ClockAndDiskDialog } from '../features/laboratory/faults/clock-and-disk-dialog';
 import { CutLinkDialog } from '../features/laboratory/faults/cut-link-dialog';
@@ -13,6 +12,7 @@ import { HelpDialog } from '../features/laboratory/help/help-dialog';
 import { AddNodeDialog } from '../features/laboratory/membership/add-node-dialog';
 import { RemoveNodeDialog } from '../features/laboratory/membership/remove-node-dialog';
 import { PlacementDialog } from '../features/laboratory/placement/placement-dialog';
+import { ResolveDialog } from '../features/laboratory/resolve/resolve-dialog';
 import { SavedRunsDialog } from '../features/laboratory/saved-runs/saved-runs-dialog';
 import { NewClusterDialog } from '../features/laboratory/settings/new-cluster-dialog';
 import { SettingsDialog } from '../features/laboratory/settings/settings-dialog';

@@ -26,7 +26,7 @@ export const FEATURE_CONTROLS: ViewControls = {
   },
 
   debugVersions(lab, key, ids) {
-    withChunkRetry(() => import('../features/debugger/open-siblings')).then(
+    withChunkRetry(() => import('#debugger/page/open-siblings.ts')).then(
       ({ debugVersions }) => debugVersions(lab, key, ids),
       reportUnlessCancelled,
     );

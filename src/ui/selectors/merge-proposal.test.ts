@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
-import { changesText } from '../features/debugger/sibling-text';
+import { changesText } from '../features/laboratory/resolve/sibling-text';
 import { alternativeProposal, describeProposal, findResurrected, proposeMerge, safeMergeValue } from './merge-proposal';
 
 const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({

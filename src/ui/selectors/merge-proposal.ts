@@ -3,8 +3,8 @@
 import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
+import type { SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
 import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
-import type { SiblingAncestry } from '../../conflicts/common-ancestor';
 import { isJsonObject, unionOf } from './sibling-union';
 
 export interface MergeProposal {

@@ -1,8 +1,8 @@
 // Types and limits shared by all data importers.
 
 import { LabError } from '#base/lab-error.ts';
+import type { ListedConflict } from '#debugger/conflicts/checker/conflict-list.ts';
 import type { Json } from '#store/protocol/value.ts';
-import type { ListedConflict } from '../../../conflicts/checker/conflict-list';
 import type { PlainValue } from '../../lab/api/lab-api';
 
 /** A table's number format: decimal point, decimal comma or integers only. `text` disables number parsing. */

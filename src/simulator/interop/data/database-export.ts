@@ -3,7 +3,7 @@
 import { isRevision } from '#base/couchdb-revision.ts';
 import { LabError, thrownMessage, tryIgnoringLabError } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
-import { readLiteral } from '../../../conflicts/values/read-literal';
+import { readLiteral } from '#debugger/conflicts/values/read-literal.ts';
 import { COUCHDB_FORMAT, findCouchDbConflicts, parseCouchDbExport } from './couchdb';
 import { checkFileSize, type DataFile, rejectData, type StoredConflict } from './data-file';
 import { parseDynamoDbExport } from './dynamodb';

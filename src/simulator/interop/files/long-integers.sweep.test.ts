@@ -1,14 +1,14 @@
 // Integers of 16 to 20 digits keep every digit on their way through each reader of data and back out. The scan of a
-// database has the same test in src/cli.
+// database has the same test in src/simulator/cli.
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { expectSync } from '#base/maybe-promise.ts';
 import { longIntegers } from '#base/testing/long-integers.ts';
 import { sweep } from '#base/testing/sweep.ts';
+import { parseMergeCheck } from '#debugger/conflicts/checker/check-input.ts';
+import { conflictFile } from '#debugger/conflicts/checker/conflict-link.ts';
+import { readLiteral } from '#debugger/conflicts/values/read-literal.ts';
 import { exportFiles } from '#store/storage/import-export/export-files.ts';
-import { parseMergeCheck } from '../../../conflicts/checker/check-input';
-import { conflictFile } from '../../../conflicts/checker/conflict-link';
-import { readLiteral } from '../../../conflicts/values/read-literal';
 import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';

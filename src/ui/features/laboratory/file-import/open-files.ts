@@ -72,7 +72,7 @@ async function openScript(name: string, text: string): Promise<void> {
 
 async function openConflict(file: UnopenedFile, text: string): Promise<void> {
   const [{ loadForm }, { importConflict }] = await withChunkRetry(() =>
-    Promise.all([import('../../debugger/conflict-form'), import('../../debugger/conflict-import')]),
+    Promise.all([import('#debugger/page/conflict-form.ts'), import('#debugger/page/conflict-import.ts')]),
   );
   await loadForm();
   if (!importConflict(text, false)) throw new LabError('bad-data', 'it is not a valid conflict.');

@@ -1,5 +1,6 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 
+import { findSiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
@@ -8,7 +9,6 @@ import { executeCartRequest } from '../../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import type { Participant } from '../../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../../classroom/wire/schemas';
-import { findSiblingAncestry } from '../../../../conflicts/common-ancestor';
 import { replaceHash } from '../../../browser/address';
 import { currentNodes } from '../../../context/nodes';
 import { playbackOf, startPlaying } from '../../../playback/store';
