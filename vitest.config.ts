@@ -96,7 +96,7 @@ function nodeProject(name: string, sweeps: Sweeps, include: string[]): TestProje
       include,
       exclude: ['src/**/*.browser.test.ts', PACKAGE_TEST, ...filesSkippedByTag()],
       provide: { sweeps, firstSeed },
-      setupFiles: ['src/base/testing/seed-properties.ts', 'src/ui/testing/reset-before-file.ts'],
+      setupFiles: ['src/base/testing/seed-properties.ts', 'src/laboratory/testing/reset-before-file.ts'],
       // Reloading modules for each small test file takes longer than its tests.
       pool: 'threads',
       isolate: false,

@@ -2,8 +2,8 @@
 // `test` fixture fails on any exception.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
+import type { Dialog } from '#laboratory/state/ui-store.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
-import type { Dialog } from '../src/ui/state/ui-store';
 import { seriousViolations } from './support/accessibility';
 import { inPage, openQuiet, operations, ringNode, runCommand, showTab, toggleLine } from './support/lab-page';
 import { pressShortcut } from './support/runs';

@@ -1,5 +1,5 @@
 // Selecting and dropping an in-flight message on the ring while the lab is paused.
-import type { DrawnTexts } from '../src/ui/testing/text-checks';
+import type { DrawnTexts } from '#laboratory/testing/text-checks.ts';
 import { inPage, openQuiet } from './support/lab-page';
 import { watchCanvases } from './support/readable';
 import { expect, test } from './support/test';

@@ -1,8 +1,8 @@
 // A reload does not change what the page says. Seeded random user actions are followed by a pause and a reload.
 import type { Page } from '@playwright/test';
 import { randomStream } from '#base/random.ts';
+import { clockText } from '#laboratory/format/numbers.ts';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
-import { clockText } from '../src/ui/format/numbers';
 import {
   chooseVia,
   client,

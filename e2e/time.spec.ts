@@ -1,7 +1,7 @@
 // Time controls: pausing, stepping, viewing history, returning to the present, and no animation while idle.
 import type { Page } from '@playwright/test';
+import { clockText } from '#laboratory/format/numbers.ts';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
-import { clockText } from '../src/ui/format/numbers';
 import {
   client,
   goToResponse,

@@ -1,6 +1,6 @@
 // Layout checks that run in the page.
 import type { Page } from '@playwright/test';
-import { findOverlappingTexts } from '../../src/ui/testing/text-checks';
+import { findOverlappingTexts } from '#laboratory/testing/text-checks.ts';
 
 export const overlappingTexts = (page: Page, within = 'body', overlays = ':not(*)'): Promise<readonly string[]> =>
   page.locator(within).evaluate(findOverlappingTexts, overlays);

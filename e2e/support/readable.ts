@@ -1,6 +1,6 @@
 // Legibility and touch checks that run in the page: clipped text, small fonts and small touch targets.
 import type { Page } from '@playwright/test';
-import { findClippedTexts, recordCanvasTexts } from '../../src/ui/testing/text-checks';
+import { findClippedTexts, recordCanvasTexts } from '#laboratory/testing/text-checks.ts';
 
 export const clippedTexts = (page: Page, within = 'body'): Promise<readonly string[]> =>
   page.locator(within).evaluate(findClippedTexts);

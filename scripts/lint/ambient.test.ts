@@ -37,22 +37,27 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
   ...['base', 'storage', 'cluster', 'trace', 'checks', 'lab', 'analysis', 'conflicts', 'course', 'interop'].map(
     (folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
   ),
-  ...['src/simulator/cluster/wall-clock.ts', 'src/store/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(
+  ...['src/simulator/cluster/wall-clock.ts', 'src/store/storage/indexeddb/open.ts', 'src/laboratory/frame.ts'].map(
     (path) => [`${path} may use them`, path, both, []] as const,
   ),
-  ['the UI may not use the address', 'src/ui/link.ts', address, [GLOBALS]],
-  ['nor reach it through window', 'src/ui/back.ts', 'export const back = () => window.history.back();\n', [MEMBERS]],
+  ['the UI may not use the address', 'src/laboratory/link.ts', address, [GLOBALS]],
+  [
+    'nor reach it through window',
+    'src/laboratory/back.ts',
+    'export const back = () => window.history.back();\n',
+    [MEMBERS],
+  ],
   ...['lab.play()', 'lab?.pause()', 'lab.speed(1)', 'lab.narrate?.(undefined)'].map(
     (call, i) =>
       [
         `the UI may not call ${call}`,
-        `src/ui/play-${i}.ts`,
+        `src/laboratory/play-${i}.ts`,
         `export const act = (lab) => ${call};\n`,
         [MEMBERS],
       ] as const,
   ),
-  ['playback’s effects may', 'src/ui/playback/effects.ts', 'export const act = (lab) => lab.play();\n', []],
-  ['address.ts may use it', 'src/ui/browser/address.ts', address, []],
+  ['playback’s effects may', 'src/laboratory/playback/effects.ts', 'export const act = (lab) => lab.play();\n', []],
+  ['address.ts may use it', 'src/laboratory/browser/address.ts', address, []],
   [
     'pure arithmetic and worker messages are allowed',
     'src/simulator/cluster/node/node.worker.ts',

@@ -49,7 +49,7 @@ test('a project that follows the import rules has no violations', () => {
     'src/simulator/lab/node-lab.ts':
       "import { b } from '../protocol/value';\nexport const lab = b;\nexport type Lab = number;\n",
     'src/app/entrypoints/a.ts': "import type { Lab } from '../lab/node-lab';\nexport const scenario: Lab = 1;\n",
-    'src/ui/main.tsx':
+    'src/laboratory/main.tsx':
       "import { useState } from 'react';\nimport { lab } from '../lab/node-lab';\nexport const Main = () => <p>import {useState(lab)}</p>;\n",
     'src/simulator/cli/lab.ts':
       "import { readFileSync } from 'node:fs';\nimport { lab } from '../lab/node-lab';\nreadFileSync(String(lab));\n",
@@ -61,9 +61,9 @@ test('each import rule reports a file that violates it', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
     'src/store/storage/storage-event.ts': thing,
-    'src/ui/features/share.ts': thing,
-    'src/ui/views/ring.ts': "export const share = () => import('../features/share');\n",
-    'src/ui/views/ring.test.tsx': "export const share = () => import('../features/share');\n",
+    'src/laboratory/features/share.ts': thing,
+    'src/laboratory/views/ring.ts': "export const share = () => import('../features/share');\n",
+    'src/laboratory/views/ring.test.tsx': "export const share = () => import('../features/share');\n",
     'src/base/up.ts': "export * from '../storage/storage-event';\n",
     'src/store/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
     'src/store/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
@@ -81,13 +81,14 @@ test('each import rule reports a file that violates it', () => {
     'src/simulator/trace/events/values.ts':
       "import { thing } from '../../storage/storage-event';\nexport const copy = thing;\n",
     'src/store/storage/proxied.ts': "import { wrap } from 'comlink';\nexport const remote = wrap;\n",
-    'src/ui/view.tsx': "import { thing } from '../storage/storage-event';\nexport const View = () => <p>{thing}</p>;\n",
-    'src/ui/built.ts': "import { build } from 'vite';\nexport const run = build;\n",
-    'src/ui/borrowed.ts': "import { line } from 'd3-shape';\nexport const draw = line;\n",
-    'src/ui/app/mount.tsx': thing,
-    'src/ui/app/page.tsx': "import '../state/store';\n",
-    'src/ui/state/store.ts': thing,
-    'src/ui/state/upward.ts': "import '../app/mount';\n",
+    'src/laboratory/view.tsx':
+      "import { thing } from '../storage/storage-event';\nexport const View = () => <p>{thing}</p>;\n",
+    'src/laboratory/built.ts': "import { build } from 'vite';\nexport const run = build;\n",
+    'src/laboratory/borrowed.ts': "import { line } from 'd3-shape';\nexport const draw = line;\n",
+    'src/app/page/mount.tsx': thing,
+    'src/laboratory/page/page.tsx': "import '../state/store';\n",
+    'src/laboratory/state/store.ts': thing,
+    'src/laboratory/state/upward.ts': "import '../app/mount';\n",
     'src/attic/a.ts': "import '../base/ids';\n",
     'src/simulator/cluster/conductor/conductor.ts': thing,
     'src/simulator/cluster/node/host.ts': "import '../conductor/conductor';\n",

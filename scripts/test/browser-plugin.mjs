@@ -11,7 +11,7 @@ const WORKER_URL = /\bnew URL\('(\.[^']+)', import\.meta\.url\)/g;
 const SHARED = '/@shared/';
 
 export const RESETTABLE_STORES = {
-  alias: [{ find: /^zustand$/, replacement: resolve(root, 'src/ui/testing/resettable-stores.ts') }],
+  alias: [{ find: /^zustand$/, replacement: resolve(root, 'src/laboratory/testing/resettable-stores.ts') }],
 };
 
 /** @param {string} file */
@@ -77,7 +77,7 @@ async function bundle(file) {
         output: {
           codeSplitting: false,
           comments: false,
-          paths: (id) => (id.endsWith('.css') ? '/src/ui/theme.css' : SHARED + id),
+          paths: (id) => (id.endsWith('.css') ? '/src/laboratory/theme.css' : SHARED + id),
           sourcemapExcludeSources: true,
           sourcemapPathTransform: (source, map) => relative(dirname(file), resolve(dirname(map), source)),
         },

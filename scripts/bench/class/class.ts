@@ -1,7 +1,7 @@
 // `npm run bench:class [-- --only votes|page|failover]`: measures the built classroom server on loopback.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runFailover } from '../../../src/classroom/testing/failover';
+import { runFailover } from '#course/classroom/testing/failover.ts';
 import { ensureLibrary } from '../../build/library.mjs';
 import { ensureBuild } from '../../build.mjs';
 import { root } from '../../install.mjs';

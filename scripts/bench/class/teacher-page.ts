@@ -1,7 +1,7 @@
 // Measures the teacher's page while all students add different items to the cart at once, across a partition.
 import { chromium } from 'playwright';
-import { startClassProcess } from '../../../src/classroom/testing/class-process';
-import { watchedStudent } from '../../../src/classroom/testing/failover';
+import { startClassProcess } from '#course/classroom/testing/class-process.ts';
+import { watchedStudent } from '#course/classroom/testing/failover.ts';
 import { pageLaunchOptions } from '../../browsers/find-browser.mjs';
 import { classBar, clickButton, startTeaching, waitForText } from '../../browsers/live-class';
 

@@ -5,11 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { quantile } from 'd3';
 import { execa } from 'execa';
 import { io } from 'socket.io-client';
-import { TeacherClient } from '../../../src/classroom/client/teacher-client';
-import { startClassProcess } from '../../../src/classroom/testing/class-process';
-import { watchedStudent } from '../../../src/classroom/testing/failover';
-import { lessonWith, pollWithId } from '../../../src/classroom/testing/states';
-import { randomSecret } from '../../../src/classroom/wire/random-secret';
+import { TeacherClient } from '#course/classroom/client/teacher-client.ts';
+import { startClassProcess } from '#course/classroom/testing/class-process.ts';
+import { watchedStudent } from '#course/classroom/testing/failover.ts';
+import { lessonWith, pollWithId } from '#course/classroom/testing/states.ts';
+import { randomSecret } from '#course/classroom/wire/random-secret.ts';
 
 const ROUNDS = 15;
 

@@ -9,7 +9,7 @@ export const moduleId = (path: string): string =>
   normalizePath(realpathSync(join(import.meta.dirname, '../../..', path)));
 
 /** Needed for the first render. Each becomes one chunk with its dependencies: many small requests cost more than their bytes. */
-export const STARTUP = ['src/ui/main.ts', 'src/ui/state/main-lab.ts', 'src/ui/app/mount.tsx'].map(moduleId);
+export const STARTUP = ['src/app/main.ts', 'src/laboratory/state/main-lab.ts', 'src/app/page/mount.tsx'].map(moduleId);
 const CONDUCTOR_WORKER = moduleId('src/simulator/lab/conductor-client/conductor.worker.ts');
 const CONDUCTOR = moduleId('src/simulator/lab/conductor-client/open-in-worker.ts');
 const NODE_WORKER = moduleId('src/simulator/cluster/node/node.worker.ts');
@@ -19,33 +19,33 @@ const GUARANTEES_WORKER = moduleId('src/simulator/lab/guarantees/guarantees.work
 export const WORKER_STARTUP = [...CLUSTER_WORKERS, CONDUCTOR];
 /** Fetched on first use. */
 const ON_DEMAND = [
-  'src/ui/features/course/overview/course-page.tsx',
-  'src/ui/features/course/items',
-  'src/ui/features/laboratory/file-import/import-dialog.tsx',
-  'src/ui/features/course/overview/handout-page.tsx',
-  'src/ui/features/laboratory/file-import/open-files.ts',
+  'src/course/page/overview/course-page.tsx',
+  'src/course/page/items',
+  'src/laboratory/file-import/import-dialog.tsx',
+  'src/course/page/overview/handout-page.tsx',
+  'src/laboratory/file-import/open-files.ts',
   'src/debugger/page/conflict-page.tsx',
   'src/debugger/page/open-siblings.ts',
-  'src/ui/features/laboratory/compare',
-  'src/ui/embed',
-  'src/ui/features/course/coding',
-  'src/ui/features/course/problems',
-  'src/ui/features/course/lessons/problem-step.tsx',
-  'src/ui/features/course/lessons/lesson-summary.tsx',
-  'src/ui/features/course/lessons/learner-designs.tsx',
-  'src/ui/features/course/lessons/design-space.tsx',
-  'src/ui/features/course/exercises',
-  'src/ui/features/teaching/assignments',
-  'src/ui/features/teaching/gradebook',
-  'src/ui/features/teaching/lesson-editor',
-  'src/ui/features/teaching/live-class',
+  'src/laboratory/compare',
+  'src/app/page/embed',
+  'src/course/page/coding',
+  'src/course/page/problems',
+  'src/course/page/lessons/problem-step.tsx',
+  'src/course/page/lessons/lesson-summary.tsx',
+  'src/course/page/lessons/learner-designs.tsx',
+  'src/course/page/lessons/design-space.tsx',
+  'src/course/page/exercises',
+  'src/course/page/assignments',
+  'src/course/page/gradebook',
+  'src/course/page/lesson-editor',
+  'src/course/page/live-class',
   'src/course/lessons/editing',
   'src/course/exercises',
   'src/course/grading',
   'src/course/content/exercises',
   'docs/semantics.md',
 ].map(moduleId);
-const UI = moduleId('src/ui');
+const UI = moduleId('src/laboratory');
 
 type Graph = Pick<Rolldown.ChunkingContext, 'getModuleInfo'>;
 

@@ -7,7 +7,7 @@ import { type Plugin, Visitor } from 'vite';
 /** Has the same length as the keyword `import`, which it replaces, so source maps stay valid. */
 const LOADER = '$fetch';
 
-/** The loader downloads each file only once. src/ui/browser/chunk-retry.ts depends on its error message. */
+/** The loader downloads each file only once. src/laboratory/browser/chunk-retry.ts depends on its error message. */
 const loaderSource = (filesBySpecifier: Readonly<Record<string, readonly string[]>>): string => `
 async function ${LOADER}(specifier) {
   const downloads = (globalThis[Symbol.for('ringside.chunkDownloads')] ??= {});

@@ -49,7 +49,7 @@ async function bundleWorker(precache: object) {
       target: 'es2023',
       sourcemap: true,
       rolldownOptions: {
-        input: join(ROOT, 'src/ui/service-worker/service.worker.ts'),
+        input: join(ROOT, 'src/app/page/service-worker/service.worker.ts'),
         checks: { bundlerTimings: false },
         output: { format: 'iife', entryFileNames: 'sw.js' },
       },

@@ -4,7 +4,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import { freePort } from '../../../src/classroom/testing/redis-server';
+import { freePort } from '#course/classroom/testing/redis-server.ts';
 
 export const CACHE = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'ringside');
 const PREFIX = join(CACHE, 'couchdb');

@@ -6,10 +6,10 @@ import type { ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { memoryBackend } from '#course/classroom/server/backend.ts';
+import { openClassroom } from '#course/classroom/server/classroom.ts';
 import { serve } from '#simulator/cli/serve.mjs';
 import type { RingsideGlobal } from '#simulator/lab/api/lab-api.ts';
-import { memoryBackend } from '../../../src/classroom/server/backend';
-import { openClassroom } from '../../../src/classroom/server/classroom';
 import type { PlainBrowser } from '../../browsers/plain-browser.mjs';
 import { dist } from '../../build.mjs';
 

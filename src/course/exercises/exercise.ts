@@ -1,6 +1,7 @@
 // An exercise is cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI actions.
 import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
 import type { Stage } from '#base/view-names.ts';
+import type { ExercisePart } from '#laboratory/screen/parts.ts';
 import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import type { EventFilter } from '#simulator/trace/events/event-filter.ts';
@@ -8,7 +9,6 @@ import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { BeatClass } from '#simulator/trace/story/beat.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Settings, SettingsInput } from '#store/protocol/settings.ts';
-import type { ExercisePart } from '../parts';
 
 /** The input to a goal: the run so far. */
 export interface Attempt {

@@ -4,6 +4,7 @@
 import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type PathLocator, pathText } from '#base/text/locator.ts';
+import type { DiagramPart } from '#laboratory/screen/parts.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';
 import type { TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';
@@ -16,7 +17,6 @@ import { settingsFrom } from '#store/protocol/settings.ts';
 import { checkClaim, holds } from '../formulas/claims';
 import { type FormulaScope, viewAtEnd } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
-import type { DiagramPart } from '../parts';
 import type { Lesson, LessonStep } from './lesson';
 import { type BriefResults, type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';

@@ -8,10 +8,10 @@ import { dirname, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { thrownMessage } from '#base/lab-error.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
+import { isAllowedOrigin } from '#course/classroom/server/origin.ts';
 import { readText } from '#simulator/cli/files.ts';
 import { MAX_DATA_MIB } from '#simulator/interop/data/data-file.ts';
 import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
-import { isAllowedOrigin } from '../../classroom/server/origin';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import type { MergeCheck } from '../conflicts/checker/check-input';
 import {

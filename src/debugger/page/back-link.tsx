@@ -1,10 +1,10 @@
 // The way out of the debugger. For a key's siblings, it leads to the Resolve dialog, with the function's result.
 import { useEffect } from 'react';
-import { navigate, onHashChange } from '../../ui/browser/address';
-import { Button } from '../../ui/components/button';
-import { CLUSTER_ROUTE } from '../../ui/state/routes';
-import { showRun, useRuns } from '../../ui/state/runs';
-import { openDialog } from '../../ui/state/ui-store';
+import { navigate, onHashChange } from '#laboratory/browser/address.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { CLUSTER_ROUTE } from '#laboratory/state/routes.ts';
+import { showRun, useRuns } from '#laboratory/state/runs.ts';
+import { openDialog } from '#laboratory/state/ui-store.ts';
 import type { MergeOutcome } from '../conflicts/checker/own-conflict';
 import { valueText } from '../conflicts/model/diff';
 import type { Conflict } from '../conflicts/model/field';

@@ -1,7 +1,7 @@
 // The merge checker's behaviour table: what the function did with each small change to the user's data.
 import { useState } from 'react';
 import { countOf } from '#base/text/count-of.ts';
-import { Button } from '../../ui/components/button';
+import { Button } from '#laboratory/components/button.tsx';
 import type { BehaviourRow } from '../conflicts/checker/behaviour-table';
 import type { OwnCheck } from '../conflicts/checker/own-check';
 import { MAX_QUESTIONS, outcomeOfRow, outcomeText, rowRemark, type ShownRow } from '../conflicts/checker/report';

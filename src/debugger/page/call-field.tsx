@@ -1,8 +1,8 @@
 // The Call line. It shows the best guess until the user edits it or picks another function.
 
 import { useId } from 'react';
-import { Button } from '../../ui/components/button';
-import { Select } from '../../ui/components/fields';
+import { Button } from '#laboratory/components/button.tsx';
+import { Select } from '#laboratory/components/fields.tsx';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import { CodeField } from './code-field';
 import { editForm, useConflictForm } from './conflict-form';

@@ -1,9 +1,9 @@
 // The conflict that the debugger took from a cluster, and the function's result on its way back to the Resolve dialog.
 import { z } from 'zod';
 import { create } from 'zustand';
+import { readStored, writeStored } from '#laboratory/browser/local-storage.ts';
+import { labOf, MAIN_RUN, onLabReplacement, type Runs, useRuns } from '#laboratory/state/runs.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
-import { readStored, writeStored } from '../../ui/browser/local-storage';
-import { labOf, MAIN_RUN, onLabReplacement, type Runs, useRuns } from '../../ui/state/runs';
 
 const STORED_KEY = 'ringside.debugged-key';
 

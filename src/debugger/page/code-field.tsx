@@ -1,6 +1,6 @@
 // A text box for code or data that is as high as its content.
 import type { ComponentProps } from 'react';
-import { TextArea } from '../../ui/components/fields';
+import { TextArea } from '#laboratory/components/fields.tsx';
 
 /** The ref is inline, so that it runs on every render. */
 export const CodeField = (props: ComponentProps<typeof TextArea>) => (

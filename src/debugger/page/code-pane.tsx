@@ -1,9 +1,9 @@
 // The debugger's code: the call, the source and its imported files, and the console output.
 
 import { useMemo } from 'react';
-import { isChunkError } from '../../ui/browser/chunk-retry';
-import { Button } from '../../ui/components/button';
-import { Select } from '../../ui/components/fields';
+import { isChunkError } from '#laboratory/browser/chunk-retry.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { Select } from '#laboratory/components/fields.tsx';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import type { ModuleStatus } from '../conflicts/debug-protocol';
 import { CRDT_TEMPLATES } from '../conflicts/examples';

@@ -1,7 +1,7 @@
 // Below the debugger's table: the rest of the user's conflict, and what the checker found in other situations.
 
 import { useState } from 'react';
-import { Alert } from '../../ui/components/alert';
+import { Alert } from '#laboratory/components/alert.tsx';
 import type { OwnCheck } from '../conflicts/checker/own-check';
 import { readResult } from '../conflicts/checker/read-result';
 import { raisesQuestion, tableRows, verdictHeadline } from '../conflicts/checker/report';

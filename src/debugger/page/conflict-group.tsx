@@ -1,8 +1,8 @@
 // One group of the conflict list. It shows its example, and unfolds to all of its documents.
 import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { Button } from '#laboratory/components/button.tsx';
 import type { StoredConflict } from '#simulator/interop/data/data-file.ts';
-import { Button } from '../../ui/components/button';
 import { type ConflictGroup, TONE_MARKS } from '../conflicts/checker/conflict-list';
 import { TONE_COLOURS } from './edit-row';
 

@@ -3,13 +3,13 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { decodeText } from '#base/text/decode-text.ts';
+import { getDroppedItems } from '#laboratory/browser/dropped-items.ts';
+import { Alert } from '#laboratory/components/alert.tsx';
+import { Button } from '#laboratory/components/button.tsx';
+import { FileButton, Select } from '#laboratory/components/fields.tsx';
+import { versionColours } from '#laboratory/format/version-colours.ts';
 import { MAX_DATA_MIB } from '#simulator/interop/data/data-file.ts';
 import { rejectBinaryResponse } from '#simulator/interop/data/multipart.ts';
-import { getDroppedItems } from '../../ui/browser/dropped-items';
-import { Alert } from '../../ui/components/alert';
-import { Button } from '../../ui/components/button';
-import { FileButton, Select } from '../../ui/components/fields';
-import { versionColours } from '../../ui/format/version-colours';
 import type { DraftInput } from '../conflicts/copied-test/draft';
 import { EXAMPLES } from '../conflicts/examples';
 import { sideName } from '../conflicts/model/intended';

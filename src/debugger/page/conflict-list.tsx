@@ -3,10 +3,10 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
+import { Alert } from '#laboratory/components/alert.tsx';
+import { Button } from '#laboratory/components/button.tsx';
 import type { StoredConflict } from '#simulator/interop/data/data-file.ts';
 import { type ConflictExport, deletesText } from '#simulator/interop/data/database-export.ts';
-import { Alert } from '../../ui/components/alert';
-import { Button } from '../../ui/components/button';
 import {
   findOffers,
   groupVerdicts,

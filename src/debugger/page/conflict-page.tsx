@@ -2,11 +2,11 @@
 
 import { useEffect, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
+import { currentHash, onHashChange, replaceHash } from '#laboratory/browser/address.ts';
+import { toast } from '#laboratory/browser/toast.ts';
+import { PageHeader } from '#laboratory/components/page-header.tsx';
+import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
 import { decodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
-import { currentHash, onHashChange, replaceHash } from '../../ui/browser/address';
-import { toast } from '../../ui/browser/toast';
-import { PageHeader } from '../../ui/components/page-header';
-import { DEBUG_CONFLICT_ROUTE } from '../../ui/state/routes';
 import { CONFLICT_PARAMETER } from '../conflicts/checker/conflict-link';
 import { BackLink } from './back-link';
 import { CodePane, ModuleSummary } from './code-pane';

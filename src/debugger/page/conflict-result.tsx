@@ -1,9 +1,9 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
 
-import { Alert } from '../../ui/components/alert';
-import { Button } from '../../ui/components/button';
-import { ScrollRegion } from '../../ui/components/scroll-region';
-import { SegmentedControl } from '../../ui/components/segmented-control';
+import { Alert } from '#laboratory/components/alert.tsx';
+import { Button } from '#laboratory/components/button.tsx';
+import { ScrollRegion } from '#laboratory/components/scroll-region.tsx';
+import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
 import type { Candidate } from '../conflicts/checker/call-doubt';
 import { isDeclarable } from '../conflicts/checker/conflict-list';
 import { type MergeOutcome, pathOf } from '../conflicts/checker/own-conflict';

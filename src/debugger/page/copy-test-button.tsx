@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
-import { copyText } from '../../ui/browser/clipboard';
-import { toast } from '../../ui/browser/toast';
-import { Button } from '../../ui/components/button';
+import { copyText } from '#laboratory/browser/clipboard.ts';
+import { toast } from '#laboratory/browser/toast.ts';
+import { Button } from '#laboratory/components/button.tsx';
 import type { DraftInput } from '../conflicts/copied-test/draft';
 import { skippedImportsText, type TestCase, type TestedCode, writeTest } from '../conflicts/copied-test/test-source';
 import { DraftDialog } from './draft-dialog';

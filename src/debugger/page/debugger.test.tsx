@@ -4,11 +4,11 @@
 import { flushSync } from 'react-dom';
 import { assert, describe, expect, it } from 'vitest';
 import { commands, page, userEvent } from 'vitest/browser';
+import { currentHash, replaceHash } from '#laboratory/browser/address.ts';
+import { ResolveDialog } from '#laboratory/resolve/resolve-dialog.tsx';
+import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { createLab, mount, textProblems } from '#laboratory/testing/mount.tsx';
 import { readConflictExport } from '#simulator/interop/data/database-export.ts';
-import { currentHash, replaceHash } from '../../ui/browser/address';
-import { ResolveDialog } from '../../ui/features/laboratory/resolve/resolve-dialog';
-import { useUiStore } from '../../ui/state/ui-store';
-import { createLab, mount, textProblems } from '../../ui/testing/mount';
 import { conflictLink } from '../conflicts/checker/conflict-link';
 import { CodeEditor } from './code-editor';
 import { editForm, formFromFile, replaceForm } from './conflict-form';

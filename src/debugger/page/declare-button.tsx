@@ -1,6 +1,6 @@
 // Answers a question about a field by declaring its type in the data model.
 import { tryParseJson } from '#base/text/json-text.ts';
-import { Button } from '../../ui/components/button';
+import { Button } from '#laboratory/components/button.tsx';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { editForm, modelText, useConflictForm } from './conflict-form';
 

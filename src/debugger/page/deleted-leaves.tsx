@@ -1,7 +1,7 @@
 // Offers to judge a database's document together with one of its deleted leaves.
 import { shortRevisionId } from '#base/couchdb-revision.ts';
+import { Button } from '#laboratory/components/button.tsx';
 import { deletedLeavesText, mayHideDelete } from '#simulator/interop/data/database-export.ts';
-import { Button } from '../../ui/components/button';
 import { fieldText, useConflictForm } from './conflict-form';
 import { showLeaves, useOpenExport } from './conflict-import';
 

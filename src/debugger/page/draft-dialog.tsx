@@ -1,8 +1,8 @@
 // Shows a draft of a conflict's expected result. Nothing uses the draft until the user approves it.
 import { useMemo, useState } from 'react';
-import { Alert } from '../../ui/components/alert';
-import { Button } from '../../ui/components/button';
-import { DialogFrame } from '../../ui/components/dialog-frame';
+import { Alert } from '#laboratory/components/alert.tsx';
+import { Button } from '#laboratory/components/button.tsx';
+import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { type ApprovedResult, compareWithExpected } from '../conflicts/checker/expected';
 import { type DraftInput, declinedValue, draftExpected } from '../conflicts/copied-test/draft';
 import { valueText } from '../conflicts/model/diff';

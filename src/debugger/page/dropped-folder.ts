@@ -3,8 +3,8 @@
 import { LabError } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { decodeText } from '#base/text/decode-text.ts';
-import { withChunkRetry } from '../../ui/browser/chunk-retry';
-import { listDirectory } from '../../ui/browser/dropped-items';
+import { withChunkRetry } from '#laboratory/browser/chunk-retry.ts';
+import { listDirectory } from '#laboratory/browser/dropped-items.ts';
 import { isOwnFile } from '../conflicts/ignored-import';
 import type { ProjectFolder, ProjectImports } from '../conflicts/project-folder';
 

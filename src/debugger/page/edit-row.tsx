@@ -1,8 +1,8 @@
 // One row of the edit table: a place's value in the base, each side's edit, the result, and what became of the edits.
 import { Fragment, useState } from 'react';
 import { truncateEnd } from '#base/text/truncate.ts';
-import { Button } from '../../ui/components/button';
-import { versionVariables } from '../../ui/format/version-colours';
+import { Button } from '#laboratory/components/button.tsx';
+import { versionVariables } from '#laboratory/format/version-colours.ts';
 import { TONE_MARKS } from '../conflicts/checker/conflict-list';
 import type { Piece } from './cell-content';
 import type { Cell, EditRow } from './edit-rows';

@@ -1,9 +1,9 @@
 // A conflict as a table: a row for each edited place, and a column for the base, each side and the result.
 import { Fragment, type ReactNode, useMemo, useState } from 'react';
 import { countOf } from '#base/text/count-of.ts';
-import { Button } from '../../ui/components/button';
-import { ScrollRegion } from '../../ui/components/scroll-region';
-import { versionColours, versionVariables } from '../../ui/format/version-colours';
+import { Button } from '#laboratory/components/button.tsx';
+import { ScrollRegion } from '#laboratory/components/scroll-region.tsx';
+import { versionColours, versionVariables } from '#laboratory/format/version-colours.ts';
 import type { MergeOutcome } from '../conflicts/checker/own-conflict';
 import { indentedLiteral } from '../conflicts/model/tagged';
 import { EditTableRow, VersionCells } from './edit-row';

@@ -1,8 +1,8 @@
 // Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
 
 import { useMemo } from 'react';
+import { Button } from '#laboratory/components/button.tsx';
 import { parseRun } from '#simulator/lab/runs/run-file.ts';
-import { Button } from '../../ui/components/button';
 import type { OwnCheck } from '../conflicts/checker/own-check';
 import { readResult } from '../conflicts/checker/read-result';
 import {

@@ -3,8 +3,8 @@
 import { useMemo } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { parseJsonFile } from '#base/text/json-text.ts';
-import { Button } from '../../ui/components/button';
-import { Checkbox, Select } from '../../ui/components/fields';
+import { Button } from '#laboratory/components/button.tsx';
+import { Checkbox, Select } from '#laboratory/components/fields.tsx';
 import { parseModel } from '../conflicts/checker/check-input';
 import { modelFor } from '../conflicts/model/declarations';
 import { locationText } from '../conflicts/model/diff';

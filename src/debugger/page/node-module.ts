@@ -2,8 +2,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { textDigest } from '#base/sha256.ts';
+import { currentHash, entryState, onHashChange, writeEntry } from '#laboratory/browser/address.ts';
 import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
-import { currentHash, entryState, onHashChange, writeEntry } from '../../ui/browser/address';
 import type { DebugRun } from '../conflicts/calls/debug-run';
 import { conflictFile, type SharedConflict } from '../conflicts/checker/conflict-link';
 import type { ListedVerdict } from '../conflicts/checker/conflict-list';

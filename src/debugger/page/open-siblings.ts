@@ -1,12 +1,12 @@
 // Opens a key's siblings in the conflict debugger.
 
+import { navigate } from '#laboratory/browser/address.ts';
+import { useMergeFunctionDraft } from '#laboratory/state/merge-function-draft.ts';
+import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
+import { shownRun, useRuns } from '#laboratory/state/runs.ts';
+import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { commonAncestors } from '#simulator/trace/projections/version-graph.ts';
-import { navigate } from '../../ui/browser/address';
-import { useMergeFunctionDraft } from '../../ui/state/merge-function-draft';
-import { DEBUG_CONFLICT_ROUTE } from '../../ui/state/routes';
-import { shownRun, useRuns } from '../../ui/state/runs';
-import { openDialog, useUiStore } from '../../ui/state/ui-store';
 import { findKeyAncestry, type SiblingAncestry } from '../conflicts/common-ancestor';
 import type { Conflict } from '../conflicts/model/field';
 import { type ClusterConflict, setClusterConflict } from './cluster-conflict';

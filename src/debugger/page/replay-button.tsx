@@ -1,14 +1,14 @@
 // Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
 
 import { thrownMessage } from '#base/lab-error.ts';
+import { navigate } from '#laboratory/browser/address.ts';
+import { toast } from '#laboratory/browser/toast.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { openRun } from '#laboratory/state/open-run.ts';
+import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
+import { closeRun, useRuns } from '#laboratory/state/runs.ts';
+import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
-import { navigate } from '../../ui/browser/address';
-import { toast } from '../../ui/browser/toast';
-import { Button } from '../../ui/components/button';
-import { openRun } from '../../ui/state/open-run';
-import { DEBUG_CONFLICT_ROUTE } from '../../ui/state/routes';
-import { closeRun, useRuns } from '../../ui/state/runs';
-import { useUiStore } from '../../ui/state/ui-store';
 import { judgedPlaces } from '../conflicts/checker/judged-places';
 import { findingsAt, type MergeOutcome } from '../conflicts/checker/own-conflict';
 import type { Replay } from '../conflicts/checker/replay';

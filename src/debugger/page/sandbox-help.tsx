@@ -1,10 +1,10 @@
 // What to do about an import or a global that the sandbox lacks: run the file in Node, supply the import, or ignore it.
 import { useEffect } from 'react';
 import { shellWord, withShellNote } from '#base/text/shell-word.ts';
-import { copyText } from '../../ui/browser/clipboard';
-import { toast } from '../../ui/browser/toast';
-import { Button } from '../../ui/components/button';
-import { FileButton } from '../../ui/components/fields';
+import { copyText } from '#laboratory/browser/clipboard.ts';
+import { toast } from '#laboratory/browser/toast.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { FileButton } from '#laboratory/components/fields.tsx';
 import { IGNORED_IMPORT, isOwnFile } from '../conflicts/ignored-import';
 import { editImport, openFolder, showFile, useConflictForm } from './conflict-form';
 import { chosenFolder } from './dropped-folder';

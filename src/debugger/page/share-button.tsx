@@ -2,13 +2,13 @@
 import { useState } from 'react';
 import { tryIgnoringLabError } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
-import { pageUrl } from '../../ui/browser/address';
-import { copyText } from '../../ui/browser/clipboard';
-import { saveJson } from '../../ui/browser/download';
-import { toast } from '../../ui/browser/toast';
-import { Button } from '../../ui/components/button';
-import { DialogFrame } from '../../ui/components/dialog-frame';
-import { localhostWarning } from '../../ui/features/laboratory/sharing/run-names-and-links';
+import { pageUrl } from '#laboratory/browser/address.ts';
+import { copyText } from '#laboratory/browser/clipboard.ts';
+import { saveJson } from '#laboratory/browser/download.ts';
+import { toast } from '#laboratory/browser/toast.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
+import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
 import { conflictFile, conflictLink, type SharedConflict } from '../conflicts/checker/conflict-link';
 
 export const FILE_NAME = 'conflict.json';

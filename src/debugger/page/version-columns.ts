@@ -1,6 +1,6 @@
 // The name and the colour of each version of a conflict. The inputs, the table and the headline share them.
 import { isRevision, rankLeaves, shortRevisionId } from '#base/couchdb-revision.ts';
-import { versionColourIndex } from '../../ui/format/version-colours';
+import { versionColourIndex } from '#laboratory/format/version-colours.ts';
 import type { Conflict } from '../conflicts/model/field';
 import { sideName } from '../conflicts/model/intended';
 import type { ClusterConflict } from './cluster-conflict';

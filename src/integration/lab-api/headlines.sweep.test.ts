@@ -5,6 +5,9 @@ import { getOrInsert } from '#base/collections.ts';
 import { type NodeId, nodeId } from '#base/ids.ts';
 import { pick, type RandomStream, randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
+import { toneOf } from '#laboratory/views/gossip/belief-squares.tsx';
+import { replicasOfRange } from '#laboratory/views/merkle/merkle-text.ts';
+import { keyModelOf } from '#laboratory/views/versions/key-model.ts';
 import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
@@ -23,9 +26,6 @@ import { type Engine, storageHeadline } from '#simulator/trace/headlines/storage
 import { versionsHeadline } from '#simulator/trace/headlines/versions-headline.ts';
 import { versionsNote } from '#simulator/trace/headlines/versions-note.ts';
 import { NewsHistory } from '#simulator/trace/log/news-history.ts';
-import { toneOf } from '../../ui/views/gossip/belief-squares';
-import { replicasOfRange } from '../../ui/views/merkle/merkle-text';
-import { keyModelOf } from '../../ui/views/versions/key-model';
 import { FINDING_CHECKS, GOSSIP_CHECKS, SPREAD_CHECKS } from '../testing/gossip-checks';
 import {
   type Checks,

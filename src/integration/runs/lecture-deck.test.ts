@@ -5,15 +5,15 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { assert, expect, it } from 'vitest';
 import { STAGES } from '#base/view-names.ts';
+import { planDeck } from '#laboratory/slides/deck.ts';
+import { captionsIn } from '#laboratory/slides/scenes.ts';
+import { lineTitle } from '#laboratory/story/line-titles.ts';
+import { storyLines } from '#laboratory/story/story-lines.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';
 import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import { decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { keyMoments } from '#simulator/trace/story/key-moments.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';
-import { planDeck } from '../../ui/features/laboratory/slides/deck';
-import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
-import { lineTitle } from '../../ui/features/laboratory/story/line-titles';
-import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
 /** With a `stage`, the run shows that view throughout. */
 async function openLecture(path: string, stage?: string) {

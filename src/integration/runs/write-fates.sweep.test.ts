@@ -8,6 +8,9 @@ import { LabError } from '#base/lab-error.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { expectSync } from '#base/maybe-promise.ts';
 import { sweep } from '#base/testing/sweep.ts';
+import { isOutage } from '#laboratory/views/messages/sequence.ts';
+import { storySequence } from '#laboratory/views/messages/sequence-scope.ts';
+import { cardValues } from '#laboratory/views/network/cards/card-values.ts';
 import { generatePlan } from '#simulator/swarm/generate-plan.ts';
 import type { Plan } from '#simulator/swarm/plan.ts';
 import { type PlanOutcome, runPlan } from '#simulator/swarm/run-plan.ts';
@@ -25,9 +28,6 @@ import type { FactView } from '#simulator/trace/views/views.ts';
 import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { EMPTY_SET, type VersionSet } from '#store/protocol/versions/version-set.ts';
 import { versioningOf } from '#store/protocol/versions/versioning.ts';
-import { isOutage } from '../../ui/views/messages/sequence';
-import { storySequence } from '../../ui/views/messages/sequence-scope';
-import { cardValues } from '../../ui/views/network/cards/card-values';
 
 const idsOf = ({ siblings }: VersionSet) => siblings.map(({ dot }) => versionId(dot));
 

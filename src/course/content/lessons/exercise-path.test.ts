@@ -1,11 +1,11 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
+import type { ExercisePart } from '#laboratory/screen/parts.ts';
 import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';
 import { referenceAttempt } from '../../grading/solvability';
 import { requireTask } from '../../grading/task';
-import type { ExercisePart } from '../../parts';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS } from './chapters';
 import { chapterOfExercise, fallbackNote, pathThrough } from './exercise-path';

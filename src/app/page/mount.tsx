@@ -1,0 +1,33 @@
+// Mounts the React app. The static placeholder in index.html stays visible until React has a page to show.
+
+import { createRoot } from 'react-dom/client';
+import { mountAnnouncer } from '#laboratory/announcer/announcer.ts';
+import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
+import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
+import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
+import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
+import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
+import { persistForms } from '#laboratory/state/persist-forms.ts';
+import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
+import { useRuns } from '#laboratory/state/runs.ts';
+import { App } from './app';
+
+export function mountApp(root: HTMLElement): void {
+  persistForms();
+  watchForFirstInput();
+  useRuns.subscribe(({ mainLab }, before) => {
+    if (mainLab !== undefined && mainLab !== before.mainLab) requestPersistenceOnWrite(mainLab);
+  });
+  watchForBlockedForms();
+  surviveTranslation();
+  ignoreStrayClicks();
+  mountAnnouncer();
+  createRoot(root).render(
+    <ErrorBoundary name="Ringside" look="page">
+      <ViewControlsContext value={FEATURE_CONTROLS}>
+        <App />
+      </ViewControlsContext>
+    </ErrorBoundary>,
+  );
+}

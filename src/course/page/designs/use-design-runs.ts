@@ -1,0 +1,60 @@
+// The page's one pool of design runs. Its results outlast a page, so that returning to it runs nothing again.
+import { useEffect, useState } from 'react';
+import { create } from 'zustand';
+import { DesignPool, isFinished, type Job, type JobState, type JobStates } from '../../design/design-pool';
+
+const useJobStates = create<JobStates>()(() => new Map());
+const pool = new DesignPool((states) => useJobStates.setState(states, true));
+
+export interface Runs {
+  readonly status: 'running' | 'cancelled' | 'finished';
+  /** From 0 to 1. */
+  readonly done: number;
+  /** The first error of any job. */
+  readonly error: string | undefined;
+  readonly canRetry: boolean;
+  readonly cancel: () => void;
+  readonly resume: () => void;
+}
+
+/**
+ * Calls `read` in each render, and runs the jobs whose states it asks for. It may ask for more as results arrive.
+ * REQUIRES: one component at a time uses this hook.
+ */
+export function useDesignRuns<View>(
+  read: (stateOf: <Result>(job: Job<Result>) => JobState<Result>) => View,
+): readonly [View, Runs] {
+  const states = useJobStates();
+  const jobs: Job[] = [];
+  const view = read(<Result>(job: Job<Result>) => {
+    jobs.push(job);
+    return (states.get(job.id) ?? { done: 0 }) as JobState<Result>;
+  });
+
+  const ids = jobs.map(({ id }) => id).join();
+  const [cancelledIds, setCancelledIds] = useState<string>();
+  const resume = () => {
+    setCancelledIds(undefined);
+    pool.schedule(jobs);
+  };
+  const cancel = () => {
+    setCancelledIds(ids);
+    pool.cancel();
+  };
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the ids identify the jobs
+  useEffect(() => (ids === '' ? pool.cancel() : resume()), [ids]);
+  useEffect(() => () => pool.cancel(), []);
+
+  const all = jobs.map(({ id }) => states.get(id));
+  const unfinished = cancelledIds === ids ? 'cancelled' : 'running';
+  const runs: Runs = {
+    status: all.every(isFinished) ? 'finished' : unfinished,
+    done: all.reduce((sum, state) => sum + (state?.done ?? 0), 0) / Math.max(1, all.length),
+    error: all.find((state) => state?.error !== undefined)?.error,
+    canRetry: all.some((state) => state?.canRetry),
+    cancel,
+    resume,
+  };
+  return [view, runs];
+}

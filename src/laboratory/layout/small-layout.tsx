@@ -1,0 +1,89 @@
+// The laboratory, an exercise or a finished lesson in a small window. A narrow window stacks the card, the stage and a
+// form of one row. A low one, such as a phone held sideways, puts the card and the form beside the stage, as a lesson does.
+
+import { CourseCard } from '#course/page/layout/course-card.tsx';
+import { prefetchedComponent } from '../browser/lazy-component';
+import { QuickForm } from '../client-panel/request-form';
+import { ErrorBoundary } from '../components/error-boundary';
+import { useViewSelector } from '../context/lab-context';
+import { WelcomeCard } from '../help/welcome-card';
+import { useReplay } from '../playback/rerun-playback';
+import { useScreen, useShows } from '../screen/use-screen';
+import { SideColumn } from '../side-column/side-column';
+import { RingDiagram } from '../views/ring-diagram';
+import { HistoryBanner } from './lab-layout';
+import { NarratedStage } from './narrated-stage';
+import { StagePanel } from './stage-panel';
+
+const FaultControls = prefetchedComponent(
+  async () => (await import('#course/page/exercises/fault-controls.tsx')).FaultControls,
+);
+
+export function SmallLayout() {
+  const isLow = useScreen((screen) => screen.isLow);
+  const isStage = useShows('stage');
+  const hasCard = useShows('course-card');
+  const hasWelcome = useShows('stage-welcome');
+  const hasSmallRing = useShows('small-ring');
+  const hasFaults = useShows('fault-controls');
+  const hasQuickForm = useShows('quick-form');
+  const hasTitle = useReplay() === 'title';
+  const live = useViewSelector((shown) => shown.live);
+
+  const form = (
+    <ErrorBoundary name="The client form" look="bar">
+      {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
+    </ErrorBoundary>
+  );
+  // Below a card, the stage of a narrow window is as low as that of a low one.
+  const stage = (
+    <div className={`flex min-w-0 flex-1 flex-col ${isLow || hasCard ? 'low-stage' : ''}`}>
+      <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
+      <ErrorBoundary name="The exercise’s controls" look="bar">
+        {hasFaults && <FaultControls />}
+      </ErrorBoundary>
+    </div>
+  );
+
+  if (isLow)
+    return (
+      <div className="flex h-full pb-[env(safe-area-inset-bottom)]">
+        <NarratedStage>
+          {!hasTitle && (
+            <div
+              className={`flex shrink-0 flex-col border-r border-line bg-panel ${hasCard ? 'w-[min(42%,24rem)]' : 'w-[clamp(16rem,33%,24rem)]'}`}
+            >
+              <CourseCard className="low-lesson min-h-0 flex-1" />
+              {hasWelcome && <WelcomeCard compact />}
+              {!hasCard && !hasWelcome && (
+                <div className="min-h-0 flex-1">
+                  <SideColumn />
+                </div>
+              )}
+              {form}
+            </div>
+          )}
+          {stage}
+        </NarratedStage>
+      </div>
+    );
+
+  const below = (
+    <>
+      {hasSmallRing && (
+        <section aria-label="Ring" className="h-[min(12rem,21vh)] shrink-0 border-t border-line [container-type:size]">
+          <RingDiagram compact />
+        </section>
+      )}
+      {form}
+    </>
+  );
+
+  return (
+    <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
+      <CourseCard className="max-h-[35%] border-b has-[[aria-label=Exercise]]:max-h-[42%] border-line" />
+      {hasWelcome && <WelcomeCard compact />}
+      <NarratedStage below={below}>{stage}</NarratedStage>
+    </div>
+  );
+}

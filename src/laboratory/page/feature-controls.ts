@@ -1,0 +1,32 @@
+// The features' controls that the page and embeds pass to the views.
+
+import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
+import { prefetchedComponent } from '../browser/lazy-component';
+import { showError } from '../browser/toast';
+import type { ViewControls } from '../context/view-controls';
+import { GuaranteeSlot } from '../guarantees/guarantee-slot';
+import { openDynamoExample } from '../sharing/dynamo-example';
+import { useRuns } from '../state/runs';
+import { TrafficButton } from '../traffic/traffic-button';
+import { watchRequest } from '../traffic/watch-request';
+
+export const FEATURE_CONTROLS: ViewControls = {
+  TrafficButton,
+  GuaranteeSlot,
+  TrafficControls: prefetchedComponent(async () => (await import('../traffic/traffic-controls')).TrafficControls),
+  watchRequest,
+  openDynamoExample,
+
+  compareLevels() {
+    withChunkRetry(() => import('../compare/comparison-source'))
+      .then((source) => source.compareLevels(useRuns.getState().shown))
+      .catch(showError);
+  },
+
+  debugVersions(lab, key, ids) {
+    withChunkRetry(() => import('#debugger/page/open-siblings.ts')).then(
+      ({ debugVersions }) => debugVersions(lab, key, ids),
+      reportUnlessCancelled,
+    );
+  },
+};

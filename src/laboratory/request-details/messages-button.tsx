@@ -1,0 +1,19 @@
+// Link that opens the Messages view at a request.
+import type { RequestId } from '#base/ids.ts';
+import { Button } from '../components/button';
+import { useShows } from '../screen/use-screen';
+import { showTab, useUiStore } from '../state/ui-store';
+
+export function MessagesButton({ request }: { readonly request: RequestId }) {
+  if (!useShows('request-links')) return null;
+
+  const show = () => {
+    useUiStore.getState().select({ selectedRequest: request, selectedMessage: undefined });
+    showTab('messages');
+  };
+  return (
+    <Button look="link" className="text-xs" onClick={show}>
+      Show in Messages
+    </Button>
+  );
+}

@@ -1,0 +1,372 @@
+// Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
+// reads every reachable replica.
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { findSiblingAncestry, type SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
+import { debuggedResult, forgetDebuggedResult } from '#debugger/page/cluster-conflict.ts';
+import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
+import { covers, versionId } from '#simulator/trace/events/causality.ts';
+import { returnedVersions } from '#simulator/trace/events/response-values.ts';
+import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
+import { actorNotes } from '#simulator/trace/text/shared-text.ts';
+import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
+import { Button } from '../components/button';
+import { DialogFrame } from '../components/dialog-frame';
+import { TextArea } from '../components/fields';
+import { ScrollRegion } from '../components/scroll-region';
+import { SegmentedControl } from '../components/segmented-control';
+import { useActions, useLab, useViewSelector } from '../context/lab-context';
+import { useCanAct } from '../context/page-context';
+import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vectorClockText } from '../format/values';
+import { VERSION_LOOK, versionVariables } from '../format/version-colours';
+import { useShows } from '../screen/use-screen';
+import { alternativeProposal, describeProposal, proposeMerge } from '../selectors/merge-proposal';
+import { formOf } from '../state/clients';
+import { useUiStore } from '../state/ui-store';
+import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
+
+const TYPES = [
+  { value: 'string', label: 'text' },
+  { value: 'json', label: 'JSON' },
+  { value: 'bytes', label: 'bytes' },
+] as const;
+
+export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
+  const keyName = useUiStore((ui) => ui.selectedKey) ?? '';
+  const name = useUiStore((ui) => ui.client);
+  const lab = useLab();
+  const actions = useActions();
+  const canAct = useCanAct();
+  const { response, isPending, readAll } = useReadAllReplicas(name, keyName);
+  const request = response?.request;
+  const read = useViewSelector(({ view }) => (request === undefined ? undefined : view.requests.recent.get(request)));
+  const unseenWarning = useViewSelector(({ view }) =>
+    read === undefined ? undefined : describeUnseenVersions(read, view),
+  );
+  const [edited, setEdited] = useState<TypedValue>();
+
+  const siblings = response?.outcome === 'ok' ? (response.siblings ?? []) : undefined;
+  // A tombstone also counts as a sibling.
+  const hasNoConflict = read === undefined || returnedVersions(read).length < 2;
+  const ancestry = useMemo(
+    () => (request === undefined ? undefined : findSiblingAncestry(lab, request)),
+    [lab, request],
+  );
+  const origins = useMemo(() => read && siblingOrigins(read, lab.trace.latest()), [lab, read]);
+  const proposal = proposeMerge(siblings ?? [], ancestry);
+  // A response lists only values, so the tombstones go last.
+  const versions = (read?.siblings ?? []).toSorted(
+    (a, b) => Number(a.value === undefined) - Number(b.value === undefined),
+  );
+  const ids = versions.map(({ dot }) => versionId(dot));
+  const debugged = debuggedResult(lab, keyName, ids, siblings ?? []);
+  const ofFunction = debugged !== undefined && 'value' in debugged ? debugged.value : undefined;
+  const suggestion = ofFunction === undefined ? (proposal.threeWay ?? proposal.union) : ofFunction;
+  const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
+  const value = parseValueInput(merged.text, merged.type);
+
+  const context = response?.context === undefined ? {} : { context: response.context };
+  const closeAndPut = (chosen: PlainValue) => {
+    onClose();
+    forgetDebuggedResult();
+    void actions.put(name, keyName, chosen, context);
+  };
+  const closeAndDeleteKey = () => {
+    onClose();
+    forgetDebuggedResult();
+    void actions.remove(name, keyName, context);
+  };
+
+  return (
+    <DialogFrame
+      title={`Resolve ${keyName}`}
+      description={`The value that ${name} writes replaces all the versions shown here.`}
+      readOnly // otherwise Enter would replace the proposed merge with the first sibling
+      onClose={onClose}
+      footer={
+        siblings === undefined ? undefined : hasNoConflict ? (
+          <Button onClick={onClose}>Close</Button>
+        ) : (
+          <>
+            <Button disabled={!canAct} onClick={closeAndDeleteKey}>
+              Delete the key
+            </Button>
+            <Button look="primary" disabled={!canAct || !value.ok} onClick={() => value.ok && closeAndPut(value.value)}>
+              Put merged value
+            </Button>
+          </>
+        )
+      }
+    >
+      {siblings === undefined ? (
+        <ReadAllStatus response={response} isPending={isPending} onRetry={readAll} />
+      ) : (
+        <div className="space-y-4">
+          {hasNoConflict ? (
+            <p role="status">
+              {read?.merged === undefined
+                ? 'There is no conflict: all replicas that responded agree.'
+                : 'There is no conflict: the store merges the siblings automatically.'}
+            </p>
+          ) : (
+            <>
+              {ancestry?.base !== undefined && (
+                <div style={versionVariables(undefined)} className="px-2.5 text-xs">
+                  <p className="text-ink-2">Common ancestor</p>
+                  <SiblingValue value={ancestry.base} name="the common ancestor" />
+                </div>
+              )}
+              <SiblingChoice
+                siblings={siblings}
+                origins={origins}
+                base={ancestry?.base}
+                disabled={!canAct}
+                onEdit={(sibling) => setEdited(toValueInput(sibling))}
+                onKeep={closeAndPut}
+              />
+              {debugged !== undefined && ofFunction === undefined && (
+                <p role="status">
+                  {'problem' in debugged
+                    ? `${debugged.problem}, so your function’s result is not filled in.`
+                    : 'Your merge function deletes the key.'}
+                </p>
+              )}
+              <MergedValueEditor
+                value={merged}
+                read={value}
+                about={
+                  ofFunction === undefined ? describeProposal(proposal) : 'Or store the result of your merge function'
+                }
+                other={alternativeProposal(proposal)}
+                onChange={setEdited}
+              />
+              <DebugButton keyName={keyName} siblings={siblings} ids={ids} ancestry={ancestry} />
+            </>
+          )}
+          {unseenWarning !== undefined && (
+            <p role="status" className="break-words">
+              {unseenWarning}
+            </p>
+          )}
+          <p className="text-xs text-ink-2">
+            context: <span className="font-mono text-ink">{vectorClockText(read?.context ?? [])}</span>{' '}
+            {actorNotes(read?.context?.map(({ actor }) => actor) ?? []).join(' ')}
+          </p>
+        </div>
+      )}
+    </DialogFrame>
+  );
+}
+
+interface DebugButtonProps {
+  readonly keyName: string;
+  readonly siblings: readonly PlainValue[];
+  readonly ids: readonly string[];
+  readonly ancestry: SiblingAncestry | undefined;
+}
+
+/** Shows nothing for binary siblings, which a merge function cannot take. */
+function DebugButton({ keyName, siblings, ids, ancestry }: DebugButtonProps) {
+  const lab = useLab();
+  const canDebug = useShows('debug-button');
+  if (!canDebug || siblings.some((sibling) => sibling instanceof Uint8Array)) return null;
+
+  const debug = () =>
+    withChunkRetry(() => import('#debugger/page/open-siblings.ts')).then(
+      ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry), ids),
+      reportUnlessCancelled,
+    );
+  return (
+    <Button data-testid="debug-siblings" onClick={() => void debug()}>
+      Debug this conflict
+    </Button>
+  );
+}
+
+interface ReadAllStatusProps {
+  readonly response: OperationResult | undefined;
+  readonly isPending: boolean;
+  readonly onRetry: () => void;
+}
+
+/** Shows that the read of all replicas is pending or has failed. */
+function ReadAllStatus({ response, isPending, onRetry }: ReadAllStatusProps) {
+  const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
+  const { togglePlay } = useActions();
+  const canAct = useCanAct();
+  if (isPending)
+    return (
+      <>
+        <p role="status" className="text-ink-2">
+          Reading from every node that may hold a version of this key…
+          {isPaused && ' The lab is paused. Press Play to receive the responses.'}
+        </p>
+        {isPaused && (
+          <Button className="mt-3" onClick={() => void togglePlay()}>
+            Play
+          </Button>
+        )}
+      </>
+    );
+  return (
+    <>
+      <p role="status" className="text-ink-2">
+        {response?.reason ?? 'The key could not be read'}.
+      </p>
+      <Button className="mt-3" disabled={!canAct} onClick={onRetry}>
+        Read again
+      </Button>
+    </>
+  );
+}
+
+/** Returns the client's last response if that was a get of the key's siblings, and it has missed no version. */
+function siblingsJustRead(lab: ObservableLab, client: string, key: string): OperationResult | undefined {
+  const { result } = formOf(useUiStore.getState(), client).given ?? {};
+  const view = lab.trace.latest();
+  const read = result && view.requests.recent.get(result.request);
+  if (read?.op !== 'get' || read.key !== key || returnedVersions(read).length < 2) return undefined;
+
+  return keyStateOf(view, key).siblings.every(({ dot }) => covers(read.context, dot)) ? result : undefined;
+}
+
+/** Reads a key from all reachable replicas, on mount if necessary and on retry. A pending or rejected read has no `response`. */
+function useReadAllReplicas(client: string, key: string) {
+  const { get } = useActions();
+  const lab = useLab();
+  const [justRead] = useState(() => siblingsJustRead(lab, client, key));
+  const [response, setResponse] = useState(justRead);
+  const [isPending, setPending] = useState(justRead === undefined);
+  const readAll = useCallback(() => {
+    setPending(true);
+    setResponse(undefined);
+    void get(client, key, { all: true }).then((result) => {
+      setResponse(result);
+      setPending(false);
+    });
+  }, [get, client, key]);
+  useEffect(() => (justRead === undefined ? readAll() : undefined), [readAll, justRead]);
+  return { response, isPending, readAll };
+}
+
+interface TypedValue {
+  readonly text: string;
+  readonly type: ValueType;
+}
+
+interface MergedValueProps {
+  readonly value: TypedValue;
+  readonly read: ParsedValue;
+  /** Label describing the prefilled value. */
+  readonly about: string;
+  /** Another proposed value, and the text of the link that selects it. */
+  readonly other: { readonly words: string; readonly value: PlainValue } | undefined;
+  readonly onChange: (value: TypedValue) => void;
+}
+
+/** Editor for the value that replaces the siblings, prefilled with a proposed merge. */
+function MergedValueEditor({ value, read, about, other, onChange }: MergedValueProps) {
+  const isEmpty = value.text === '';
+  const kind = read.ok ? `${read.as}${read.note === undefined ? '' : `. ${read.note}`}` : read.problem;
+  return (
+    <div className="space-y-1.5">
+      <label htmlFor="merged" className="text-ink-2">
+        {about}
+      </label>
+      <TextArea
+        id="merged"
+        rows={4}
+        value={value.text}
+        onChange={(typed) => onChange({ text: typed, type: value.type })}
+        spellCheck={false}
+        className="block resize-y py-1.5"
+      />
+      <div className="flex items-center gap-2 text-xs">
+        <SegmentedControl
+          small
+          label="Merged value stored as"
+          value={value.type}
+          options={TYPES}
+          onChange={(type) => onChange({ text: value.text, type })}
+        />
+        <span className={read.ok || isEmpty ? 'text-ink-2' : 'text-bad'}>{isEmpty ? 'type a value' : kind}</span>
+      </div>
+      {other !== undefined && (
+        <Button look="link" onClick={() => onChange(toValueInput(other.value))}>
+          {other.words}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+interface SiblingChoiceProps {
+  readonly siblings: readonly PlainValue[];
+  readonly origins: SiblingOrigins | undefined;
+  /** The siblings' common ancestor, if known. */
+  readonly base: PlainValue | undefined;
+  readonly disabled: boolean;
+  readonly onKeep: (value: PlainValue) => void;
+  readonly onEdit: (value: PlainValue) => void;
+}
+
+/** Lists the siblings returned by a get. The user can keep one or copy it into the editor. */
+function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: SiblingChoiceProps) {
+  return (
+    <ul className="space-y-1.5">
+      {siblings.map((value, index) => {
+        const name = `sibling ${index + 1}`;
+        const about = [origins?.values[index], changesText(base, value)].filter((text) => text !== undefined);
+        return (
+          <li
+            key={name}
+            style={versionVariables(origins?.colours[index])}
+            className={`flex items-center gap-2 rounded-md border py-1 pr-1 pl-2.5 ${VERSION_LOOK}`}
+          >
+            <div className="min-w-0 flex-1 text-xs">
+              <SiblingValue value={value} name={name} />
+              {about.map((text) => (
+                <span key={text} className="block break-words text-ink-2">
+                  {text}
+                </span>
+              ))}
+            </div>
+            <Button look="quiet" aria-label={`Edit ${name}`} onClick={() => onEdit(value)}>
+              edit
+            </Button>
+            <Button disabled={disabled} aria-label={`Keep this: ${name}`} onClick={() => onKeep(value)}>
+              Keep this
+            </Button>
+          </li>
+        );
+      })}
+      {origins?.deletions.map((text) => (
+        <li key={text} className="rounded-md border border-line px-2.5 py-1.5 text-xs text-ink-2">
+          ✝ {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** An object has one field on each line. Lines break between words, so that a number stays whole. */
+function SiblingValue({ value, name }: { readonly value: PlainValue; readonly name: string }) {
+  const { text, type } = toValueInput(value);
+  const fields = type === 'json' && text.startsWith('{"') ? Object.entries(value ?? {}) : undefined;
+  const lines = fields?.map(([field, json]) => `${field}: ${spacedJson(json)}`) ?? [
+    type === 'json' ? spacedJson(value) : text,
+  ];
+
+  return (
+    <ScrollRegion label={`Value of ${name}`} className="max-h-28 overflow-y-auto">
+      {lines.map((line) => (
+        <p key={line} translate="no" title={type} className="font-mono font-semibold break-words text-(--version)">
+          {line}
+        </p>
+      ))}
+    </ScrollRegion>
+  );
+}
+
+/** JSON on one line, with a space after each comma and colon. */
+const spacedJson = (json: unknown): string =>
+  JSON.stringify(json, undefined, 1).replace(/,\n */g, ', ').replace(/\n */g, '');

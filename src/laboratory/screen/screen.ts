@@ -1,0 +1,280 @@
+// Decides the page's layout, its visible parts and the allowed actions.
+
+import { STAGES, type Stage } from '#base/view-names.ts';
+import type { Action } from '#course/exercises/exercise.ts';
+import {
+  type ActiveLesson,
+  currentScene,
+  endsInLaboratory,
+  isLessonFinished,
+  mustAnswer,
+} from '#course/page/session/active-lesson.ts';
+import type { OpenExercise } from '#course/page/session/open-exercise.ts';
+import {
+  type Activity,
+  experimentRunOf,
+  isPresentation,
+  lessonOf,
+  runsOf,
+  type Session,
+  shownExerciseOf,
+  shownLessonOf,
+} from '#course/page/session/session.ts';
+import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from './parts';
+
+export type ScreenSize = 'desk' | 'tablet' | 'phone';
+
+/** The window, and what the user has chosen to see in it. */
+export interface Viewport {
+  readonly size: ScreenSize;
+  /** Whether a window of the size `phone` is low but not narrow, so that it has room for a column beside the stage. */
+  readonly isLow: boolean;
+  readonly isEmbed: boolean;
+  /** Whether the displayed cluster has several datacenters. */
+  readonly hasRegions: boolean;
+  readonly stage: Stage;
+  /** Whether a phone shows the stage rather than the side column. */
+  readonly isStageTab: boolean;
+  /** Whether the user is watching one request of a load. */
+  readonly isWatching: boolean;
+  /** Whether the user is watching a shared run, and has not taken it over. */
+  readonly isRecording: boolean;
+  readonly hasSelectedRequest: boolean;
+  /** True until the user selects something or dismisses the welcome card. */
+  readonly isUntouched: boolean;
+  readonly hidesStudentText: boolean;
+  /** The activity for which a run is being opened. A lesson's reruns do not count. */
+  readonly opening: Activity['is'] | undefined;
+}
+
+type Layout = 'laboratory' | 'small' | 'lesson' | 'practice' | 'exercise' | 'ring-only';
+
+export interface Screen {
+  readonly layout: Layout;
+  readonly size: ScreenSize;
+  readonly isLow: boolean;
+  /** The loading page that replaces the layout. */
+  readonly starting: 'lesson' | 'exercise' | undefined;
+  readonly hasLargeType: boolean;
+  readonly shows: Readonly<Record<PagePart, boolean>>;
+  /** The views that have a tab. */
+  readonly stages: readonly Stage[];
+  /** The parts of the diagram that the lesson step hides. */
+  readonly hidden: readonly DiagramPart[];
+  /** Whether the lesson continues only after a prediction. */
+  readonly awaitsAnswer: boolean;
+  readonly actions: readonly Action[] | 'all';
+  /** The displayed lesson, unless it has handed over its cluster. */
+  readonly guide: ActiveLesson | undefined;
+}
+
+interface Situation extends Viewport {
+  readonly lesson: ActiveLesson | undefined;
+  readonly task: OpenExercise['task'] | undefined;
+  readonly isMainRun: boolean;
+  readonly isCourseRun: boolean;
+  /** Whether the side column is beside the stage. Otherwise it has a tab. */
+  readonly hasSideColumn: boolean;
+  readonly hasPausedLesson: boolean;
+  readonly isExperiment: boolean;
+  readonly isPresenting: boolean;
+  /** The simplified screen of a first visit. */
+  readonly isFirstScreen: boolean;
+}
+
+export const NO_PARTS: readonly DiagramPart[] = [];
+
+export function screenOf(session: Session, viewport: Viewport): Screen {
+  const situation = situationOf(session, viewport);
+  const layout = layoutOf(situation);
+  const guide = layout === 'lesson' ? situation.lesson : undefined;
+
+  return {
+    layout,
+    size: viewport.size,
+    isLow: viewport.isLow,
+    starting: startingPageOf(situation),
+    hasLargeType: situation.isPresenting,
+    shows: { ...frameParts(situation, layout), ...controlParts(situation, layout), ...ringParts(situation, layout) },
+    stages: stagesOf(situation),
+    hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
+    awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
+    actions: situation.task?.exercise.actions ?? 'all',
+    guide,
+  };
+}
+
+/** A lesson's main diagram has no pickers, and the lesson's captions replace the story. */
+export const showsInMainDiagram = ({ shows }: Screen, part: PagePart): boolean =>
+  shows[part] && part !== 'view-controls' && part !== 'current-beat';
+
+function situationOf(session: Session, viewport: Viewport): Situation {
+  const { shown, activity } = session;
+  const lesson = shownLessonOf(session);
+  const isMainRun = shown === undefined;
+  const isCourseRun = !isMainRun && runsOf(activity).includes(shown);
+  const hasSideColumn = viewport.size !== 'phone' || (viewport.isLow && !isCourseRun);
+
+  return {
+    ...viewport,
+    lesson,
+    task: shownExerciseOf(session)?.task,
+    isMainRun,
+    isCourseRun,
+    hasSideColumn,
+    isStageTab: viewport.isStageTab || (viewport.isLow && hasSideColumn),
+    hasPausedLesson: lesson === undefined && lessonOf(session) !== undefined,
+    isExperiment: !isMainRun && shown === experimentRunOf(session),
+    isPresenting: lesson !== undefined && isPresentation(session),
+    isFirstScreen: isMainRun && viewport.isUntouched && viewport.stage === 'ring',
+  };
+}
+
+function layoutOf({ lesson, task, size, isPresenting, hidesStudentText }: Situation): Layout {
+  if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
+  // Only the ring is free of what students typed, and so are lessons, which run their own cluster.
+  if (hidesStudentText && lesson === undefined) return 'ring-only';
+  if (size === 'phone') return 'small';
+  if (task !== undefined) return 'exercise';
+  return lesson === undefined ? 'laboratory' : 'practice';
+}
+
+function startingPageOf({ opening, task }: Situation): Screen['starting'] {
+  if (opening === 'lesson') return opening;
+  return opening === 'exercise' && task === undefined ? opening : undefined; // a restart keeps the exercise in view
+}
+
+function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[] {
+  if (task?.exercise.needs === undefined) return STAGES;
+
+  const shown = size !== 'phone' || isStageTab ? stage : undefined;
+  const needed = ['ring', 'messages', shown, task.exercise.show?.stage, ...task.exercise.needs];
+  return STAGES.filter((each) => needed.includes(each));
+}
+
+function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
+  const { lesson, task, isPresenting, isEmbed, isMainRun, isExperiment, isLow, size } = situation;
+  const hasStage = situation.hasSideColumn || situation.isStageTab;
+  const hasLessonLinks = layout === 'lesson' && !isPresenting;
+
+  return {
+    'top-bar': layout !== 'lesson',
+    'view-tabs': layout !== 'ring-only' && !isEmbed,
+    'story-tab': !situation.hasSideColumn,
+    stage: hasStage,
+    'lesson-bar': hasLessonLinks && !isLow,
+    'lesson-menu': hasLessonLinks && isLow, // it has the bar's links, in the header of the lesson's card
+    'fold-button': layout === 'laboratory',
+    'page-buttons': size === 'desk', // otherwise Course and Share are in the Cluster menu
+    'help-menu': size !== 'phone',
+    'saved-runs': !isEmbed,
+    'floating-cards': size !== 'phone',
+    'column-cards': size === 'phone',
+    'run-strip': !isPresenting,
+    'run-title': !isMainRun && !isExperiment && lesson === undefined && task === undefined,
+    'paused-lesson': situation.hasPausedLesson,
+    'experiment-note': isExperiment,
+    'lesson-links': !isPresenting,
+    'replay-progress': situation.opening !== undefined,
+    'course-card': situation.isCourseRun,
+    'course-links': !isEmbed,
+    'lesson-objective': !isEmbed,
+    'present-button': !isEmbed,
+    welcome: situation.isFirstScreen,
+    'stage-welcome': situation.isFirstScreen && hasStage,
+    'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
+    'history-label': lesson === undefined,
+    player: layout !== 'ring-only' && layout !== 'lesson',
+    'plain-player': layout === 'ring-only',
+    narration: layout === 'ring-only' || (layout === 'lesson' && !lesson?.beside.length), // other layouts have their own
+  };
+}
+
+function controlParts(situation: Situation, layout: Layout): Record<ControlPart, boolean> {
+  const { task, stage, size, isFirstScreen, isRecording, hasRegions } = situation;
+  const needs = (part: ExercisePart): boolean => task?.exercise.needs?.includes(part) ?? true;
+  const hasSettings = task?.hides.includes('settings') !== true;
+  const isAboutQuorums = task?.exercise.actions.includes('quorum');
+  // A phone has room for the steppers or the guarantees. The steppers go with the full client form, unless an
+  // exercise needs them.
+  const isPhoneStage = size === 'phone' && situation.isStageTab;
+  const hasGuarantees = needs('extras') && !isFirstScreen;
+  // With regions, a consistency level beside Put and Get takes the place of R and W.
+  const hasQuorums = hasSettings && !isFirstScreen && !hasRegions;
+  const isLesson = layout === 'lesson';
+
+  return {
+    requests: needs('requests'),
+    delete: needs('delete'),
+    context: needs('context'),
+    mode: needs('mode'),
+    extras: needs('extras'),
+    'secondary-controls': !isFirstScreen,
+    settings: hasSettings,
+    'quorum-steppers': hasQuorums && (isAboutQuorums ?? !isPhoneStage) && !isRecording,
+    'quorum-summary': hasQuorums,
+    'quorum-fields': isAboutQuorums === true,
+    guarantees: hasGuarantees,
+    'top-bar-guarantees': hasGuarantees && isPhoneStage && layout !== 'ring-only' && !situation.isEmbed,
+    'stage-guarantees': hasGuarantees && size !== 'phone',
+    'client-form': !isRecording,
+    'open-form': stage !== 'traffic' && !situation.isWatching,
+    'quick-form': isPhoneStage && stage !== 'traffic' && !isRecording && (!situation.hasSideColumn || isFirstScreen),
+    'quick-delete': needs('delete') && !needs('extras'), // only an exercise about deletes needs it there
+    'form-shortcut': needs('requests') && !isRecording && !isLesson,
+    // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first.
+    'node-list-faults': !isRecording && !isLesson,
+    'fault-controls': hasFaultControls(situation),
+    'node-details': stage !== 'storage' && stage !== 'traffic', // Storage describes its node; Traffic needs the room
+    'view-actions': task === undefined, // they could solve the exercise
+    'view-controls': true,
+    'view-footer': size !== 'phone' || task === undefined, // the faults take its room
+    'request-links': !isLesson, // Why? and Show in Messages; a lesson's steps choose the view
+    'remedy-buttons': !situation.isEmbed,
+    'debug-button': !situation.isEmbed,
+  };
+}
+
+/** Storage has buttons for the node that it draws. So has the ring, unless a low window leaves its cards no room. */
+const hasFaultControls = ({ task, stage, isLow }: Situation): boolean =>
+  Boolean(task?.exercise.actions.length) && stage !== 'storage' && (stage !== 'ring' || isLow);
+
+function ringParts(situation: Situation, layout: Layout): Record<RingPart, boolean> {
+  const { stage, isWatching } = situation;
+  const isTraffic = stage === 'traffic';
+  const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.isCourseRun;
+  const isDesk = situation.size === 'desk' && !situation.isEmbed;
+  const isLaboratory = (layout === 'laboratory' || layout === 'small') && !situation.isCourseRun && !situation.isEmbed;
+  // The demo is a lesson, but it has no question that a row could answer.
+  const isDemo =
+    isDesk &&
+    situation.lesson?.story.name === 'demo' &&
+    !situation.lesson.story.steps.some(({ ask, task }) => ask ?? task);
+
+  return {
+    mechanisms: isLaboratory || isDemo,
+    'mechanisms-column': isLaboratory && isDesk && stage === 'ring',
+    'small-ring': hasRoomForSmallRing(situation, layout),
+    'ring-toolbar': !isWatching && !isPictureOnly && !situation.isRecording && !hasFaultControls(situation),
+    'small-ring-toolbar': isTraffic,
+    'traffic-button': (situation.lesson ?? situation.task) === undefined,
+    'ring-details': !isTraffic, // messages, keys and suspicions; the plot shows the requests
+    availability: situation.lesson === undefined || !isBeforeAnswer(situation.lesson),
+    'other-requests': !isWatching,
+    'current-beat': true,
+    'user-text': layout !== 'ring-only',
+  };
+}
+
+/** Whether the learner has yet to answer this step or the next one. */
+const isBeforeAnswer = ({ phase, step, story, answers }: ActiveLesson): boolean =>
+  phase === 'asking' || (story.steps[step + 1]?.ask !== undefined && !answers.has(step + 1));
+
+function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
+  const { stage, size, isStageTab, hasSelectedRequest } = situation;
+
+  if (layout === 'small')
+    return stage === 'traffic' && isStageTab && !hasSelectedRequest && !situation.task && !situation.isLow;
+  if (layout === 'practice') return stage !== 'ring' && size === 'desk';
+  return layout === 'laboratory' && stage !== 'ring';
+}

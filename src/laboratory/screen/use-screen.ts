@@ -1,0 +1,43 @@
+// The hooks through which views ask whether a part shows or an action is allowed.
+
+import { createContext, useContext } from 'react';
+import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
+import type { Action } from '#course/exercises/exercise.ts';
+import { useSession } from '#course/page/session/store.ts';
+import type { DiagramPart, PagePart } from './parts';
+import { NO_PARTS, type Screen, screenOf, showsInMainDiagram } from './screen';
+import { readViewport, watchViewport } from './viewport';
+
+let viewport = readViewport();
+
+export const useScreen = create<Screen>()(() => screenOf(useSession.getState(), viewport));
+
+const refresh = (): void => useScreen.setState(screenOf(useSession.getState(), viewport));
+
+useSession.subscribe(refresh);
+watchViewport(() => {
+  const before = viewport;
+  viewport = readViewport();
+  if (!shallow(viewport, before)) refresh();
+});
+
+/** True inside a lesson's main diagram, which is drawn larger. A second view beside it appears as in the laboratory. */
+export const MainDiagram = createContext(false);
+
+/** True while a diagram is drawn for a slide, which is a still picture with only its caption's messages. */
+export const OnSlide = createContext(false);
+
+export function useShows(part: PagePart): boolean {
+  const isMainDiagram = useContext(MainDiagram);
+  return useScreen((screen) => (isMainDiagram ? showsInMainDiagram(screen, part) : screen.shows[part]));
+}
+
+/** Returns the parts that the lesson step hides in the enclosing view. */
+export function useHiddenParts(): readonly DiagramPart[] {
+  const isMainDiagram = useContext(MainDiagram);
+  return useScreen(({ hidden }) => (isMainDiagram ? hidden : NO_PARTS));
+}
+
+export const useAllows = (action: Action): boolean =>
+  useScreen(({ actions }) => actions === 'all' || actions.includes(action));

@@ -1,0 +1,108 @@
+// The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
+
+import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
+import { historyProgress } from '#simulator/lab/browser-session/restore-history.ts';
+import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
+import { describeEvent } from '#simulator/trace/text/describe-event.ts';
+import { useAnnouncement } from '../announcer/announcer';
+import { Button } from '../components/button';
+import { ReplayStatus } from '../components/replay-status';
+import { useLab, useViewSelector } from '../context/lab-context';
+import { currentNodes } from '../context/nodes';
+import { useNarration } from '../context/use-narration';
+import { useScreen } from '../screen/use-screen';
+import { storageNode } from '../selectors/subject';
+import { avoidedNode } from '../state/plugs';
+import { useIsRestoring, usePercent } from '../state/restoring';
+import { useUiStore } from '../state/ui-store';
+import { useSubject } from '../views/common/use-subject';
+import { isDrawnIn, rulesOf, viewDrawing } from '../views/view-table';
+
+const LINE_HEIGHT = 1.2;
+/** The mean width of a character, with an allowance for the ragged ends of lines. */
+const CHARACTER_EM = 0.58;
+/** Lengths are rounded up to this step, so that similar captions have the same size. */
+const LENGTH_STEP = 12;
+
+/** Returns the largest font size at which the text fits its container, in two lines or else three. */
+function fontSizeOf({ length }: string): string {
+  const widthEm = Math.max(1, Math.ceil(length / LENGTH_STEP)) * LENGTH_STEP * CHARACTER_EM;
+  const inLines = (lines: number) => `min(${(100 * lines) / widthEm}cqw, ${100 / (lines * LINE_HEIGHT)}cqh)`;
+  return `clamp(0.75rem, max(${inLines(2)}, ${inLines(3)}), 1.1875rem)`;
+}
+
+/** The trace does not say why a client chose its node, so the page adds that to the first caption of its request. */
+function useDetourText(beat: CaptionedBeat | undefined): string {
+  const text = useViewSelector(({ view }) => {
+    const request = beat?.kind === 'request-sent' && beat.request ? view.requests.recent.get(beat.request) : undefined;
+    if (request?.client === undefined || view.requests.entries.get(request.client)?.request !== request.request)
+      return '';
+
+    const avoided = avoidedNode(useUiStore.getState(), request.client, view);
+    return avoided === undefined ? '' : `${avoided} is down, so ${request.client} uses ${request.via}. `;
+  });
+  useAnnouncement(text, 'notice');
+  return text;
+}
+
+/** Fills its parent, which must have a fixed height so that the diagram does not move. */
+export function Caption() {
+  const isRestoring = useIsRestoring(useLab());
+  const isHidden = useUiStore((ui) => ui.isCaptionHidden) || isRestoring;
+  const beat = useNarration((story) => (isHidden ? undefined : story.caption));
+  const keyCaption = useNarration((story) => (isHidden ? undefined : story.keyCaption));
+  const event = useNarration((story) => (keyCaption === undefined ? story.steppedTo : undefined));
+  const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
+  const detour = useDetourText(event === undefined && keyCaption === undefined ? beat : undefined);
+  const text = event === undefined ? sentence && detour + sentence.text : describeEvent(event);
+
+  const otherView = useOtherView(event === undefined ? beat : undefined);
+  const leads = event === undefined && otherView === undefined;
+
+  const percent = usePercent(historyProgress(useLab()));
+  if (percent !== undefined)
+    return <ReplayStatus label="Restoring the history from before the reload" percent={percent} />;
+
+  return (
+    <div className="flex h-full items-center gap-2 overflow-hidden [container-type:size]">
+      <p
+        data-caption={event === undefined ? (sentence?.kind ?? '') : 'event'}
+        title={event === undefined ? undefined : text}
+        style={{
+          lineHeight: LINE_HEIGHT,
+          fontSize: leads && sentence ? fontSizeOf(detour + captionText(sentence)) : undefined,
+        }}
+        className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${otherView ? 'text-xs text-ink-2' : ''}`}
+      >
+        {event === undefined && beat?.story !== undefined && <span className="text-ink-2">{beat.story}: </span>}
+        {text}
+      </p>
+      {otherView && <ViewLink stage={otherView} />}
+    </div>
+  );
+}
+
+/** Returns the view that draws the beat, if the open one cannot. The open view's headline then leads. */
+function useOtherView(beat: CaptionedBeat | undefined): Stage | undefined {
+  const stage = useNarration((story) => story.stage);
+  const lab = useLab();
+  const shownNode = useSubject().node;
+  const key = useUiStore((ui) => ui.selectedKey);
+  if (beat === undefined) return undefined;
+
+  const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });
+  const node =
+    rulesOf(stage).pictureOf === 'node' ? storageNode(cluster(), { node: shownNode, key }, false) : undefined;
+  return isDrawnIn({ stage, node }, beat) ? undefined : viewDrawing(beat);
+}
+
+function ViewLink({ stage }: { readonly stage: Stage }) {
+  const hasView = useScreen(({ stages }) => stages.includes(stage));
+  if (!hasView) return null;
+
+  return (
+    <Button look="link" className="shrink-0 text-xs" onClick={() => useUiStore.getState().choose({ stage })}>
+      Show in {STAGE_NAMES[stage]}
+    </Button>
+  );
+}

@@ -1,0 +1,50 @@
+// The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
+
+import { type Focus, type GossipState, gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
+import { type GossipHeadline, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
+import type { DiagramPart } from '../../screen/parts';
+import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
+import type { ViewChoices } from '../../state/view-choices';
+import type { Moment } from '../common/moment';
+import { lastRoundIndex, type Round, recentRounds, roundsOf, roundToShow } from './gossip-rounds';
+import { type ShownGossip, shownGossipOf } from './shown-gossip';
+
+export interface GossipChoices {
+  readonly entry?: ViewChoices['gossip'];
+  /** Whose rounds are drawn. A lesson draws any node's, and the matrix none. */
+  readonly rounds?: 'selected' | 'any' | 'none';
+  readonly hidden?: readonly DiagramPart[];
+}
+
+export interface GossipModel {
+  readonly state: ShownGossip;
+  /** With the hidden entries, for the headline's explanation and the steps of a suspicion. */
+  readonly whole: GossipState;
+  readonly focus: Focus;
+  readonly headline: GossipHeadline;
+  readonly round: Round | undefined;
+}
+
+/** Returns undefined for a cluster without nodes. */
+export function gossipModel(
+  moment: Moment,
+  { entry, rounds = 'selected', hidden = [] }: GossipChoices = {},
+): GossipModel | undefined {
+  const { trace, view, at, index, settings, selection, caption } = moment;
+  const { node, peer = entry?.node === node ? entry?.peer : undefined } = selection;
+  const state = { view, at, nodes: gossipingNodes(moment), settings };
+  const focus = gossipSubject(state, { node, peer }, caption);
+  if (focus === undefined) return undefined;
+
+  const recent = rounds === 'none' ? [] : recentRounds(trace, lastRoundIndex(trace, index, caption));
+  const sender = rounds === 'selected' ? gossipSender(view, selection, caption) : undefined;
+  const round = roundToShow(roundsOf(recent, sender), caption?.messages ?? []);
+  const shown = shownGossipOf(state, hidden);
+  return {
+    state: shown,
+    whole: state,
+    focus,
+    headline: gossipHeadline(state, focus),
+    round: round && shown.showsRound(round) ? round : undefined,
+  };
+}

@@ -1,0 +1,154 @@
+// The actions on the whole cluster, in the picture's top right corner. Buttons that come and go stand at the far end,
+// so that the others keep their places.
+
+import { Scissors } from 'lucide-react';
+import type { ComponentProps } from 'react';
+import { isLargeCluster } from '#base/cluster-size.ts';
+import { countOf } from '#base/text/count-of.ts';
+import { redoLabel } from '#laboratory/actions/undo-choice.ts';
+import { Button } from '#laboratory/components/button.tsx';
+import { Menu } from '#laboratory/components/menu.tsx';
+import { MenuItem } from '#laboratory/components/menu-item.tsx';
+import { useActions, useLab } from '#laboratory/context/lab-context.tsx';
+import { useCanAct } from '#laboratory/context/page-context.tsx';
+import { useViewControls } from '#laboratory/context/view-controls.ts';
+import { useAllows, useShows } from '#laboratory/screen/use-screen.ts';
+import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import { useTheme } from '../../common/use-theme';
+import { boxStyle } from '../../picture/card-text';
+import type { Box } from '../../picture/geometry/label-placement';
+import type { LayerProps, Network } from '../cards/use-network';
+import { isNarrowStage } from '../layout/stage-layout';
+import { nodeStatus } from '../scene/node-status';
+import { RedoButton, UndoButton, useUndo } from './undo-buttons';
+
+interface RingToolbarProps extends Omit<LayerProps, 'network'> {
+  /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
+  readonly network?: Network;
+}
+
+export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
+  const { isCompact, hosts, layout, mode } = frame;
+  const hasRegions = mode === 'regions';
+  const lab = useLab();
+  const { healAll } = useActions();
+  const { TrafficButton, compareLevels } = useViewControls();
+  const select = useUiStore((ui) => ui.select); // a selected node gets a card
+  const disabled = !useCanAct();
+  const mayCut = useAllows('cut');
+  const mayChangeRing = useAllows('ring');
+  const undo = useUndo();
+  const hasCuts = view.links.cut.size > 0;
+
+  const isOnSmallRing = useShows('small-ring-toolbar');
+  const isOwnRun = useShows('traffic-button'); // neither a lesson nor a task
+  const hasTrafficButton = isOwnRun && !isCompact;
+  const isFull = (!isCompact || isOnSmallRing) && scene.controls === 'all';
+  const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
+  const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
+  const hasLinks = useShows('course-links');
+  const hasAllCards =
+    isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
+  const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
+  const hasWrite = lab.commandLog().some(({ command }) => command.kind === 'Request' && command.request.op !== 'get');
+  const hasRedo = redoLabel(lab) !== undefined;
+  const hasUndo = isFull || hasCuts || hasRedo || (undo.label !== undefined && !hasOnlyRequests);
+  const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
+  const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
+  const offersCutting = hasRoomForTip && !disabled && hasWrite && hasOnlyRequests && isHealthy && !hasRedo;
+  const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
+  // Heal takes the place of Partition, if it stands on the line or if a narrow row has no room for both.
+  const healsInstead = network?.heal !== undefined || (isSmall && hasCuts && !hasAllCards);
+  const row = `ml-auto shrink-0 ${isSmall ? 'gap-1' : 'gap-2'}`;
+
+  return (
+    <>
+      {mayCut && network?.heal && <HealOnLine box={network.heal} {...heal} />}
+      {offersCutting && <CuttingTip />}
+      <div
+        data-controls=""
+        className={`pointer-events-auto flex! ${isCompact ? `absolute top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : row}`}
+      >
+        <RedoButton {...look} />
+        {mayCut && hasCuts && !network?.heal && (
+          <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
+            Heal
+          </Button>
+        )}
+        {isFull && !hasAllCards && !hasRegions && (
+          <Menu trigger={<Button {...look}>All nodes</Button>}>
+            {hosts.map((node) => (
+              <MenuItem key={node} hint={nodeStatus(node, view).text} onSelect={() => select({ selectedNode: node })}>
+                {node}
+              </MenuItem>
+            ))}
+          </Menu>
+        )}
+        {isFull && hasRegions && hasLinks && !isCompact && (
+          <Button {...look} onClick={compareLevels}>
+            Compare levels
+          </Button>
+        )}
+        {isFull && mayChangeRing && !hasTrafficButton && !(hasRegions && isSmall) && (
+          <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
+            Add node
+          </Button>
+        )}
+        {isFull && mayCut && !(hasTrafficButton && healsInstead) && !(hasRegions && isSmall) && (
+          <Button
+            {...look}
+            disabled={disabled}
+            title="You can also drag across links to cut them"
+            onClick={() => openDialog('partition')}
+          >
+            Partition
+          </Button>
+        )}
+        {hasUndo && <UndoButton {...look} />}
+        {hasTrafficButton && <TrafficButton {...look} />}
+      </div>
+    </>
+  );
+}
+
+/** It takes only the room that the keys leave, and is left out if that is too little. */
+function CuttingTip() {
+  return (
+    <div data-controls="" className="@container -ml-3 min-w-0 flex-1 pointer-coarse:hidden">
+      <p className="flex h-8 items-center justify-end gap-1.5 font-medium whitespace-nowrap text-accent @max-[16em]:hidden">
+        <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
+      </p>
+    </div>
+  );
+}
+
+function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'button'>) {
+  const hasTitle = box.width > 3 * box.height;
+
+  return (
+    <button
+      {...button}
+      type="button"
+      data-controls=""
+      className="group pointer-events-auto absolute z-2 flex! min-h-0! min-w-0! items-center rounded-md bg-stage text-bad"
+      style={boxStyle(box, box.height / 2)}
+    >
+      {hasTitle && (
+        <span aria-hidden className="px-[0.7em]">
+          Partition
+        </span>
+      )}
+      <span className="grid h-full flex-1 place-items-center rounded-md bg-bad shadow-sm leading-none font-semibold text-panel group-enabled:group-hover:brightness-110 group-disabled:opacity-45">
+        Heal
+      </span>
+    </button>
+  );
+}
+
+function healLabel({ nodes, links }: ClusterView): string {
+  if (isLargeCluster(nodes.size)) return 'heal all links'; // counting them would slow every refresh
+
+  const pairs = new Set([...links.cut.values()].map(({ from, to }) => [from, to].sort().join(' ')));
+  return `heal ${countOf(pairs.size, 'link')}`;
+}

@@ -1,0 +1,138 @@
+// What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
+
+import { useContext } from 'react';
+import { displayedStep } from '#course/page/session/active-lesson.ts';
+import { shownLessonOf } from '#course/page/session/session.ts';
+import { useSession } from '#course/page/session/store.ts';
+import { prefetchedComponent } from '../../browser/lazy-component';
+import { useLab } from '../../context/lab-context';
+import { useScreen, useShows } from '../../screen/use-screen';
+import { useRequestSettings } from '../../state/request-quorum';
+import { useUiStore } from '../../state/ui-store';
+import type { ResolvedTheme } from '../common/use-theme';
+import { type Label, NODE_LOOKS } from '../picture/geometry/label';
+import { alongBand } from '../picture/geometry/label-placement';
+import { angleOf } from '../picture/geometry/ring-geometry';
+import { useStableValue } from '../picture/use-stable-value';
+import { BandWalk, boxesOfWalk, layOutBandWalk } from './band/band-walk';
+import type { LayerProps } from './cards/use-network';
+import { ClientLayer } from './clients/client-layer';
+import { ContextCards } from './clients/context-cards';
+import { useDocks } from './clients/use-docks';
+import { NetworkHeader } from './controls/network-header';
+import { RingToolbar } from './controls/ring-toolbar';
+import { ShrinkButton } from './controls/shrink-button';
+import { TokenHandle } from './controls/token-handle';
+import { LabelLayer } from './labels/label-layer';
+import { describeLabels } from './labels/label-text';
+import { panelHeadings } from './labels/panel-headings';
+import { type LabelContext, layOutLabels } from './labels/ring-labels';
+import { hasShrinkButton } from './layout/ring-mode';
+import { MessageCanvas } from './messages/message-canvas';
+import { transferArrows } from './messages/transfer-lines';
+import { annotationsOf } from './scene/annotations';
+import { MovableTokenContext } from './scene/movable-token';
+import { keyChip } from './scene/moving-keys';
+import { ringFontPx } from './scene/selected-key';
+
+const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
+
+interface RingAnnotationsProps extends LayerProps {
+  readonly theme: ResolvedTheme;
+  /** The id of the message under the pointer. */
+  readonly hovered: string | undefined;
+  readonly hasHeader: boolean;
+}
+
+export function RingAnnotations({ frame, scene, view, network, theme, hovered, hasHeader }: RingAnnotationsProps) {
+  const lab = useLab();
+  const config = useRequestSettings(lab.config);
+  const hasMessages = useShows('ring-details');
+  const selected = useUiStore((ui) => ui.selectedMessage);
+  const hidesAvailability = !useShows('availability');
+  const hasOtherRequests = useShows('other-requests');
+  const showsToolbar = useShows('ring-toolbar');
+  const lesson = useSession(shownLessonOf);
+  const guide = useScreen((screen) => screen.guide);
+  const isGuided = guide !== undefined;
+  // The clients' last requests would distract from the keys that a ring change moves.
+  const isMovingKeys = (scene.transfers === 'keys' || scene.beat?.topic === 'ring') && scene.request === undefined;
+  const hidden = [...useScreen((screen) => screen.hidden), ...(isMovingKeys ? ['request' as const] : [])];
+  const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
+    hidesAvailability,
+    since: lesson && displayedStep(lesson)?.from,
+    keepsEarlier: frame.stage.shape === 'wide',
+    hidden,
+    narrated: isGuided ? undefined : scene.request,
+    isAlone: !hasOtherRequests,
+    ...(frame.stage.shape === 'wide' && { clientCount: frame.stage.clientSlots.length }),
+    isStill: isGuided,
+    hasOneKey: !isGuided,
+  });
+  const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [], resting: [] } : shown);
+
+  const { clients } = annotations;
+  const headings = panelHeadings(frame, network, annotations.summaries, hidden);
+  const key = scene.selectedKey;
+  const walk = layOutBandWalk(frame, key);
+  const walkBoxes = boxesOfWalk(walk);
+  const docks = useDocks({ frame, scene, network, view }, annotations, headings, walkBoxes);
+
+  const context: LabelContext = {
+    ...{ frame, scene, network, headings, walkBoxes },
+    docks,
+    setting: lesson === undefined ? 'laboratory' : 'lesson',
+    keys: () => lab.trace.latest().versions.keys(),
+    summaries: annotations.summaries,
+    transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, scene, network }) : [],
+    dotLabels: dotLabels({ frame, scene, view }),
+    movable: useContext(MovableTokenContext)?.node,
+  };
+  const placed = useStableValue(layOutLabels(context));
+  const stepStart = !scene.shows.labels ? Number.POSITIVE_INFINITY : guide && displayedStep(guide)?.from;
+
+  return (
+    <>
+      {describeLabels(context).map((text) => (
+        <p key={text} role="img" aria-label={text} className="sr-only" />
+      ))}
+      {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, docks }} />}
+      {frame.stage.hasClients && frame.stage.shape === 'plain' && (
+        <ClientLayer {...{ frame, scene, network, view, clients, docks }} />
+      )}
+      {frame.stage.shape === 'wide' && <ContextCards {...{ frame, network, view, clients }} />}
+      {key && walk && <BandWalk {...{ frame, walk }} title={`${key.isNamed ? key.name : 'The key'} ${key.token}`} />}
+      <LabelLayer placed={placed} />
+      {hasHeader && (
+        <NetworkHeader
+          {...{ frame, scene, view }}
+          hasTitle={frame.stage.shape === 'plain'}
+          toolbar={scene.controls !== 'none' && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+        />
+      )}
+      {hasShrinkButton(frame) && <ShrinkButton stage={frame.stage} />}
+      <TokenHandle frame={frame} />
+      {hasMessages && (
+        <MessageCanvas
+          {...{ view, frame, scene, network, theme, selected, hovered }}
+          taken={placed.taken}
+          stepStart={guide?.phase === 'playing' ? undefined : stepStart}
+        />
+      )}
+    </>
+  );
+}
+
+/** Names the key that a join follows. */
+function dotLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>): readonly Label[] {
+  const { layout, ring, join } = frame;
+  if (join === undefined) return [];
+
+  return scene.dots.map(({ key, at }) => ({
+    fontPx: ringFontPx(frame),
+    forms: [[{ text: keyChip(view, key).text, fill: NODE_LOOKS.acting.ink }]],
+    zones: alongBand(layout, angleOf(ring.placeOf(ring.tokenOf(key)))),
+    subject: at,
+    frame: NODE_LOOKS.acting.frame,
+  }));
+}

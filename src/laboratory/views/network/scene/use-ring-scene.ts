@@ -1,0 +1,195 @@
+// What the picture is about at this moment: the selected key, the followed request and the beat.
+
+import { useContext } from 'react';
+import type { NodeId } from '#base/ids.ts';
+import { currentScene } from '#course/page/session/active-lesson.ts';
+import type { Scene } from '#course/page/state/lesson-scene.ts';
+import { useLab } from '#laboratory/context/lab-context.tsx';
+import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
+import { labOf, useRuns } from '#laboratory/state/runs.ts';
+import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
+import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
+import { angleOf, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
+import { hasNodeColours } from '../layout/ring-mode';
+import type { HeatSlice } from './heat';
+import { joinSamples } from './join';
+import { listStoredKeys } from './keys-held';
+import { useShownBeat } from './large-ring';
+import type { MovingArc } from './moving-arcs';
+import { type MovingKey, movingKeys } from './moving-keys';
+import { latestQuorums, participantsOf, type Quorum } from './participants';
+import { keyPlacement } from './selected-key';
+import { type ShownKey, type ShownParts, shownPartsOf, withoutHiddenMarks } from './shown-scene';
+import { hasControls, type RingFrame } from './use-ring-frame';
+import { useRingModel } from './use-ring-model';
+
+export interface KeyDot {
+  readonly key: string;
+  readonly at: Point;
+  readonly siblings: boolean;
+  /** Set if a lesson step highlights the nodes' load. */
+  readonly owner?: NodeId | undefined;
+  /** Set if a ring change gives the key's range to this node. */
+  readonly gainer?: NodeId | undefined;
+  /** Whether it is the key that a join follows. */
+  readonly isSample?: boolean;
+}
+
+export interface RingScene {
+  /** The parts that the lesson step highlights. */
+  readonly highlights: readonly DiagramPart[];
+  readonly dots: readonly KeyDot[];
+  /** The beat that the caption describes. */
+  readonly beat: Beat | undefined;
+  /** The followed request, while it is open or the caption describes it. */
+  readonly request: RequestView | undefined;
+  /** The request whose timers are drawn. A lesson step keeps it after it has finished. */
+  readonly timed: RequestView | undefined;
+  /** The nodes that take part in `request`. */
+  readonly parts: ReadonlySet<NodeId>;
+  /** The nodes that stand out: those of the beat, or else of the request. */
+  readonly active: ReadonlySet<NodeId>;
+  /** How a ring change is drawn: as a few named keys, or in a lesson as one arrow per finished transfer. */
+  readonly transfers: 'keys' | 'arrows' | undefined;
+  /** The node whose join the caption announces. Its ranges stand out. */
+  readonly joined: NodeId | undefined;
+  /** The keys that illustrate the frame's join, in the order of their senders. */
+  readonly samples: readonly MovingKey[];
+  /** True while a live class hides what students typed. */
+  readonly hidesUserText: boolean;
+  /** The buttons on the cards. A lesson step and a slide have none, and a first visit only the power buttons. */
+  readonly controls: 'none' | 'power' | 'all';
+  /** Above a row of fault buttons, the cards use their own buttons' room for words such as "stale". */
+  readonly cardControls: RingScene['controls'];
+  /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
+  readonly quorums: readonly Quorum[];
+  /** It is not named if a student may have typed its name and that must stay hidden. */
+  readonly selectedKey: ShownKey | undefined;
+  readonly shows: ShownParts;
+  /** The heat map that a large cluster draws as its hash ring. */
+  readonly heat?: readonly HeatSlice[] | undefined;
+}
+
+const MAX_KEY_DOTS = 400;
+const MAX_TRANSFER_ARROWS = 6;
+
+export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
+  const lesson = useScreen(({ guide }) => guide);
+  const hidesUserText = !useShows('user-text');
+  const isSimplified = !useShows('secondary-controls');
+  const hasFaultControls = useShows('fault-controls');
+  const isOnSlide = useContext(OnSlide);
+  const lab = useLab();
+  // The dialogs are about the displayed run, not one that is compared with it.
+  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  // Beside the traffic plot, the ring shows only the faults.
+  const isPlain = !useShows('ring-details');
+  const { ringBeat } = useShownBeat();
+
+  const step = lesson && currentScene(lesson);
+  const { key: shownKey, isNamed, beat, request, followed, timed } = useRingModel(view);
+
+  const parts = participantsOf(request);
+  // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
+  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
+  const isAsked = isOpen && shownKey !== undefined && !view.versions.has(shownKey);
+  const hidesReplicas = isAsked && !frame.hidesBand && frame.mode !== 'regions';
+  const hidden = step?.hide ?? [];
+  // The colour of the key's range would name its first replica.
+  const shows = shownPartsOf(hidesReplicas ? [...hidden, 'owners'] : hidden);
+  const placementOf = (name: string) =>
+    keyPlacement(frame, {
+      name,
+      fallbacks: shows.hints ? fallbacksOf(view, name, followed) : [],
+      isPerDatacenter: lab.config.replicasPerDc !== undefined,
+      isLive: (node) => view.nodes.get(node)?.state === 'live',
+      hidesReplicas,
+    });
+  const highlights = step?.highlight ?? [];
+  const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
+  const placement =
+    shownKey === undefined || frame.join
+      ? undefined
+      : withoutHiddenMarks({ ...placementOf(shownKey), isNamed }, hidden);
+
+  const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
+  const sampleKey = (step && beat?.key) ?? shownKey;
+  const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
+  const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
+  const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
+  const controls = !hasControls(step) || isOnSlide ? 'none' : isSimplified || !isShown ? 'power' : 'all';
+
+  return {
+    highlights,
+    shows,
+    dots: !isPlain && hasNodeColours(frame.mode) ? dots() : [],
+    samples,
+    beat,
+    request: followed,
+    timed,
+    parts,
+    // Between a lesson's movements, emphasis could give away which node to choose.
+    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts))),
+    transfers:
+      view.transfers.size === 0 || (beat?.kind === 'key-handed-off' && step === undefined)
+        ? undefined
+        : transferStyle(view, ringBeat, step),
+    joined:
+      ringBeat?.kind === 'ring-changed'
+        ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
+        : undefined,
+    hidesUserText,
+    controls,
+    cardControls: hasFaultControls ? 'none' : controls,
+    quorums: highlights.includes('quorum') ? latestQuorums(view, shownKey) : [],
+    selectedKey: placement,
+  };
+}
+
+function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
+  const isSubject = step?.panels.includes('transfers') === true;
+  if (ring.change !== undefined) return 'keys';
+  if (isSubject && [...transfers.values()].filter(({ keys }) => keys > 0).length <= MAX_TRANSFER_ARROWS)
+    return 'arrows';
+  return isSubject || (ringBeat !== undefined && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
+}
+
+function layoutKeyDots({ ring, layout, moves, mode }: RingFrame, view: ClusterView): readonly KeyDot[] {
+  if (view.versions.size > MAX_KEY_DOTS) return [];
+
+  return listStoredKeys(view).map(({ key, siblings }) => {
+    const angle = angleOf(ring.placeOf(ring.tokenOf(key)));
+    const isInside = ({ start, end }: MovingArc) => (angle - start + 2 * TURN) % TURN <= end - start;
+    const gainer = mode === 'placement' ? moves.find(isInside)?.to : undefined;
+    return { key, at: pointAtAngle(layout.centre, layout.inner - 6, angle), siblings, gainer };
+  });
+}
+
+const layoutSampleDots = ({ ring, layout }: RingFrame, samples: readonly MovingKey[]): readonly KeyDot[] =>
+  samples
+    .filter(({ isFollowed }) => isFollowed)
+    .map(({ key }) => {
+      const at = pointAtAngle(
+        layout.centre,
+        (layout.inner + layout.outer) / 2,
+        angleOf(ring.placeOf(ring.tokenOf(key))),
+      );
+      return { key, at, siblings: false, isSample: true };
+    });
+
+/** On a ring with few numbers, the keys of one number are spread over the gap before it, so that each can be seen. */
+function layoutOwnedKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+  if (view.versions.size > MAX_KEY_DOTS) return [];
+  const gap = ring.tokenRange === undefined ? 0 : TURN / (ring.tokenRange[1] - ring.tokenRange[0] + 1);
+  const keys = listStoredKeys(view).map((held) => ({ ...held, token: ring.tokenOf(held.key) }));
+
+  return keys.map(({ key, siblings, token }) => {
+    const equal = keys.filter((other) => other.token === token);
+    const offset = (gap * (equal.findIndex((other) => other.key === key) + 0.5)) / equal.length;
+    const at = pointAtAngle(layout.centre, layout.inner - 7, angleOf(ring.placeOf(token)) - offset);
+    return { key, siblings, at, owner: ring.preference(token, 1)[0] };
+  });
+}
