@@ -1,31 +1,51 @@
 // Import rules, checked by `npm run imports`. scripts/lint/import-table.test.ts shows that each rule can fail.
+import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const ENGINE = ['base', 'protocol', 'storage', 'sandbox', 'cluster', 'trace', 'checks'];
-const FEATURES = ['analysis', 'conflicts', 'course', 'interop'];
+/** The folders of src. Each imports only those before it. */
+export const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
 
-/** The layers (top-level folders) that each layer may import. `types of x` allows only `import type`. */
+const PROTOCOL = 'store/protocol';
+const STORAGE = 'store/storage';
+/** @param {string[]} names */
+const simulator = (...names) => names.map((name) => `simulator/${name}`);
+const ENGINE = [PROTOCOL, STORAGE, ...simulator('sandbox', 'cluster', 'trace', 'checks')];
+const LAB = [...ENGINE, 'simulator/lab'];
+
+/** These layers may import only base and what is listed here. `types of x` allows only `import type`. */
 const MAY_IMPORT = {
-  base: [],
-  protocol: ['base'],
-  storage: ['base'],
-  sandbox: ['base', 'types of protocol'],
-  cluster: ['base', 'protocol', 'storage', 'sandbox'],
-  trace: ['base', 'protocol/ring', 'types of protocol', 'types of storage', 'types of cluster'],
-  checks: ['base', 'protocol/ring', 'trace'],
-  lab: ENGINE,
-  analysis: [...ENGINE, 'lab'],
-  conflicts: [...ENGINE, 'lab'],
-  course: [...ENGINE, 'lab', 'analysis'],
-  interop: [...ENGINE, 'lab', 'analysis', 'conflicts', 'course'],
-  swarm: ['base', 'protocol', 'storage', 'cluster', 'trace', 'checks', 'lab'],
-  entrypoints: [...ENGINE, 'lab', 'analysis', 'conflicts'],
-  classroom: ['base', 'trace', 'lab'],
-  student: ['base', 'course', 'classroom'],
-  cli: ['base', 'protocol', 'trace', 'lab', 'swarm', 'classroom', ...FEATURES],
-  ui: ['base', 'trace', 'checks', 'lab', 'classroom', ...FEATURES],
-  integration: [...ENGINE, 'lab', 'entrypoints', 'swarm', 'ui', ...FEATURES],
+  [PROTOCOL]: [],
+  [STORAGE]: [],
+  'simulator/sandbox': [`types of ${PROTOCOL}`],
+  'simulator/cluster': [PROTOCOL, STORAGE, 'simulator/sandbox'],
+  'simulator/trace': [`${PROTOCOL}/ring`, `types of ${PROTOCOL}`, `types of ${STORAGE}`, 'types of simulator/cluster'],
+  'simulator/checks': [`${PROTOCOL}/ring`, 'simulator/trace'],
+  'simulator/lab': ENGINE,
+  'simulator/analysis': LAB,
+  'simulator/interop': [...LAB, 'simulator/analysis'],
+  'simulator/swarm': [PROTOCOL, STORAGE, ...simulator('cluster', 'trace', 'checks', 'lab')],
+  'simulator/cli': [PROTOCOL, ...simulator('trace', 'lab', 'analysis', 'interop', 'swarm')],
+  'course/classroom': simulator('trace', 'lab'),
 };
+
+/** The page's code: the laboratory, and the folder `page` of each home above it. */
+const PAGE = String.raw`^src/(laboratory/|[a-z]+/page/|app/main\.ts)`;
+
+/** The laboratory's folders that a view may import. */
+const BELOW_PANELS = [
+  'actions',
+  'announcer',
+  'browser',
+  'components',
+  'context',
+  'format',
+  'playback',
+  'screen',
+  'selectors',
+  'state',
+  'testing',
+  'views',
+];
 
 /**
  * Allowed imports within src/simulator/cluster. Code that runs a node must not depend on the conductor, or the reverse.
@@ -56,7 +76,7 @@ const IN_ALL = [
 
 /** Libraries that ship in some folders only. */
 const ONLY_IN = {
-  ui: [
+  '(laboratory|[a-z]+/page)': [
     'react',
     'react-dom',
     'zustand',
@@ -74,16 +94,16 @@ const ONLY_IN = {
     '@lezer',
     'uqr',
   ],
-  'ui/service-worker': ['workbox-[^/]+'],
-  'classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
-  classroom: ['socket[.]io-client'],
-  cli: ['@commander-js', 'get-stream', 'get-tsconfig', 'mrmime', 'open', 'sirv', 'tinyglobby'],
-  sandbox: ['quickjs-emscripten-core', '@jitl', 'sucrase'],
-  '(sandbox|conflicts)': ['acorn'],
-  conflicts: ['diff'],
-  '(cli|interop)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
-  '(storage/indexeddb|lab/runs|ui/browser)': ['idb'],
-  '(cluster|lab|ui)': ['comlink'],
+  'app/page/service-worker': ['workbox-[^/]+'],
+  'course/classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
+  'course/classroom': ['socket[.]io-client'],
+  '[a-z]+/cli': ['@commander-js', 'get-stream', 'get-tsconfig', 'mrmime', 'open', 'sirv', 'tinyglobby'],
+  'simulator/sandbox': ['quickjs-emscripten-core', '@jitl', 'sucrase'],
+  '(simulator/sandbox|debugger/conflicts)': ['acorn'],
+  'debugger/conflicts': ['diff'],
+  '([a-z]+/cli|simulator/interop|course/gradebook)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
+  '(store/storage/indexeddb|simulator/lab/runs|laboratory/browser)': ['idb'],
+  '(simulator/cluster|simulator/lab)': ['comlink'],
 };
 
 // Tests, and the contract suites that tests of several places share.
@@ -100,19 +120,27 @@ const anyOf = (words) => `(${words.join('|')})`;
 /** @param {string[]} names */
 const library = (names) => `(^|node_modules/)${anyOf(names)}(/|$)`;
 
+const homeRules = HOMES.map((home, i) => ({
+  name: `${home}-imports`,
+  comment: `src/${home} and its tests may import only the homes before it: ${HOMES.join(', ')}.`,
+  severity: 'error',
+  from: { path: inside(home) },
+  to: { path: '^(src|scripts|e2e)/', pathNot: inside(anyOf(HOMES.slice(0, i + 1))) },
+}));
+
 const layerRules = Object.entries(MAY_IMPORT).flatMap(([folder, allowed]) => {
   const typesOf = allowed.filter((name) => name.startsWith(TYPES_OF)).map((name) => name.slice(TYPES_OF.length));
-  const valuesOf = [folder, ...allowed.filter((name) => !name.startsWith(TYPES_OF))];
+  const valuesOf = [folder, 'base', ...allowed.filter((name) => !name.startsWith(TYPES_OF))];
   const reachable = [...valuesOf, ...typesOf];
   const beyond = {
-    name: `${folder}-imports`,
-    comment: `src/${folder} may import ${allowed.join(', ') || 'no other folder'}.`,
+    name: `${basename(folder)}-imports`,
+    comment: `src/${folder} may import ${['base', ...allowed].join(', ')}.`,
     severity: 'error',
     from: { path: inside(folder) },
     to: { path: '^(src|scripts|e2e)/', pathNot: inside(anyOf(reachable)) },
   };
   const valuesOfTypes = {
-    name: `${folder}-imports-types`,
+    name: `${basename(folder)}-imports-types`,
     comment: `src/${folder} may import only types of ${typesOf.join(', ')}: write \`import type\`.`,
     severity: 'error',
     from: { path: inside(folder) },
@@ -125,16 +153,16 @@ const clusterRules = Object.entries(CLUSTER_IMPORTS).map(([part, allowed]) => ({
   name: `cluster-${part}-imports`,
   comment: `src/simulator/cluster/${part} may import ${allowed.join(', ') || 'no other part'} of src/simulator/cluster.`,
   severity: 'error',
-  from: { path: inside(`cluster/${part}`), pathNot: TESTS },
+  from: { path: inside(`simulator/cluster/${part}`), pathNot: TESTS },
   to: {
     path: inside(
-      `cluster/${anyOf(Object.keys(CLUSTER_IMPORTS).filter((other) => other !== part && !allowed.includes(other)))}`,
+      `simulator/cluster/${anyOf(Object.keys(CLUSTER_IMPORTS).filter((other) => other !== part && !allowed.includes(other)))}`,
     ),
   },
 }));
 
 const libraryRules = Object.entries(ONLY_IN).map(([folder, names]) => ({
-  name: `libraries-of-${folder.replace(/\W+/g, '-').replace(/^-|-$/g, '')}`,
+  name: `place-of-${names[0]?.replace(/^@|\W.*/g, '')}`,
   comment: `${names.join(', ')}: only in src/${folder}.`,
   severity: 'error',
   from: { path: '^src/', pathNot: [inside(folder), inside('integration')] },
@@ -143,18 +171,50 @@ const libraryRules = Object.entries(ONLY_IN).map(([folder, names]) => ({
 
 const generalRules = [
   {
-    name: 'known-layer',
-    comment: 'Unknown top-level folder. Add it to MAY_IMPORT or move the file.',
+    name: 'known-home',
+    comment: 'Unknown folder. Move the file into a home, and in store and simulator into one of their layers.',
     severity: 'error',
-    from: { path: '^src/', pathNot: [TESTS, inside(anyOf(Object.keys(MAY_IMPORT)))] },
+    from: {
+      path: '^src/',
+      pathNot: inside(anyOf([...HOMES.filter((home) => !/store|simulator/.test(home)), ...Object.keys(MAY_IMPORT)])),
+    },
     to: {},
+  },
+  {
+    name: 'name-the-home',
+    comment: 'An import from another home begins with its name, as in #base/ids.ts.',
+    severity: 'error',
+    from: { path: '^src/([a-z]+)/', pathNot: String.raw`\.mjs$` }, // plain Node loads those before the installation
+    to: { path: '^src/', pathNot: '^src/$1/', dependencyTypesNot: ['aliased-subpath-import'] },
+  },
+  {
+    name: 'page-uses-the-lab',
+    comment: 'The page reaches the store and the cluster only through simulator/lab and simulator/trace.',
+    severity: 'error',
+    from: { path: PAGE },
+    to: { path: inside('(store|simulator/(cluster|sandbox|swarm)|[a-z]+/cli)') },
+  },
+  {
+    name: 'logic-without-page',
+    comment:
+      'Workers, commands and the students’ page load this code, so of the page it imports only its parts’ names.',
+    severity: 'error',
+    from: { path: inside('(debugger|course|app)'), pathNot: PAGE },
+    to: { path: PAGE, pathNot: String.raw`^src/laboratory/screen/parts\.ts$` },
+  },
+  {
+    name: 'student-without-cluster',
+    comment: 'The page for students’ phones loads no cluster.',
+    severity: 'error',
+    from: { path: inside('course/student') },
+    to: { path: inside('(store|simulator)') },
   },
   {
     name: 'node-only-in-cli',
     comment:
-      'Node built-ins exist only in src/simulator/cli, the classroom server and tests: everything else also runs in a browser.',
+      'Node built-ins exist only in the folders `cli`, the classroom server and tests: everything else also runs in a browser.',
     severity: 'error',
-    from: { path: '^src/', pathNot: [inside('(cli|classroom/server)'), TESTS] },
+    from: { path: '^src/', pathNot: [inside('([a-z]+/cli|course/classroom/server)'), TESTS] },
     to: { dependencyTypes: ['core'] },
   },
   {
@@ -176,14 +236,14 @@ const generalRules = [
     comment: 'Only referee.ts may run code that computes statements. The checks must not share its mistakes.',
     severity: 'error',
     from: { path: '^src/simulator/swarm/testing/referee/', pathNot: 'referee(\\.sweep\\.test)?\\.ts$' },
-    to: { path: '^src/(trace|checks|lab)/', dependencyTypesNot: ['type-only'] },
+    to: { path: '^src/simulator/(trace|checks|lab)/', dependencyTypesNot: ['type-only'] },
   },
   {
-    name: 'views-below-features',
-    comment: 'Features use views, and not the reverse. Pass the control in through ui/context/view-controls.ts.',
+    name: 'views-below-panels',
+    comment: 'Panels use views, and not the reverse. Pass the control in through laboratory/context/view-controls.ts.',
     severity: 'error',
-    from: { path: inside('ui/views'), pathNot: String.raw`\.test\.tsx$` }, // a test mounts a view with its features
-    to: { path: inside('ui/(features|app|embed)') },
+    from: { path: inside('laboratory/views'), pathNot: String.raw`\.test\.tsx$` }, // a test mounts a view with its panels
+    to: { path: inside('laboratory'), pathNot: inside(`laboratory/${anyOf(BELOW_PANELS)}`) },
   },
   {
     name: 'shipped-libraries-only',
@@ -220,7 +280,7 @@ const generalRules = [
 ];
 
 export default {
-  forbidden: [...layerRules, ...clusterRules, ...libraryRules, ...generalRules],
+  forbidden: [...homeRules, ...layerRules, ...clusterRules, ...libraryRules, ...generalRules],
   options: {
     exclude: { path: '^src/integration/fixtures/' },
     doNotFollow: { path: 'node_modules' },

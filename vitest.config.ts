@@ -29,7 +29,7 @@ const DISK_TESTS = ['abstract-level', 'backend', 'indexeddb-disk', 'fencing', 't
 );
 
 /** These tests depend on the browser but not on its IndexedDB backend. */
-const CLUSTER_TESTS = ['src/simulator/cluster/**/*.browser.test.ts', 'src/{lab,integration}/**/*.browser.test.ts'];
+const CLUSTER_TESTS = ['src/{simulator/cluster,simulator/lab,integration}/**/*.browser.test.ts'];
 
 /** Of the driverless browsers, only Firefox lets a test set the storage quota. */
 const QUOTA_TEST = 'src/store/storage/indexeddb/quota.browser.test.ts';

@@ -12,11 +12,11 @@ import { areSourcesUnchanged, recordSources } from './source-list.mjs';
 
 /** The entry points for `ringside-lab`, `ringside-lab/testing` and `ringside-lab/keyv`. */
 const LIBRARY = {
-  index: join(root, 'src', 'entrypoints', 'index.ts'),
-  testing: join(root, 'src', 'entrypoints', 'testing.ts'),
-  keyv: join(root, 'src', 'entrypoints', 'keyv.ts'),
+  index: join(root, 'src', 'app', 'entrypoints', 'index.ts'),
+  testing: join(root, 'src', 'app', 'entrypoints', 'testing.ts'),
+  keyv: join(root, 'src', 'app', 'entrypoints', 'keyv.ts'),
 };
-const COMMAND = join(root, 'src', 'cli', 'ringside-lab.ts');
+const COMMAND = join(root, 'src', 'app', 'cli', 'ringside-lab.ts');
 const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
 const SOURCE_LIST = join(root, 'node_modules', '.cache', 'library-sources.json');

@@ -32,10 +32,10 @@ function createCheckout() {
   for (const path of ['package.json', 'package-lock.json', 'scripts'])
     cpSync(join(root, path), join(cwd, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  mkdirSync(join(cwd, 'src/simulator/cli'), { recursive: true });
+  mkdirSync(join(cwd, 'src/app/cli'), { recursive: true });
   writeFileSync(join(cwd, 'src/app/cli/npm-run.ts'), PROGRAM);
 
-  const source = join(cwd, 'src/simulator/cli/word.ts');
+  const source = join(cwd, 'src/app/cli/word.ts');
   const edit = (word: string) => writeFileSync(source, `export const word: string = '${word}';`);
   edit('pen');
   const run = (name = 'lab') => execa(process.execPath, ['scripts/run.mjs', name], { cwd, all: true, reject: false });
@@ -49,7 +49,7 @@ test('simultaneous first calls silently leave one bundle, which later calls use'
 
   const [bundle = '', ...others] = readdirSync(kept);
   expect(others).toEqual([]);
-  writeFileSync(join(kept, bundle, 'src/simulator/cli/npm-run.mjs'), 'console.log("kept")');
+  writeFileSync(join(kept, bundle, 'src/app/cli/npm-run.mjs'), 'console.log("kept")');
   expect((await run()).all).toBe('kept');
 });
 

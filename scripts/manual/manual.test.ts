@@ -69,7 +69,7 @@ async function installPackage(): Promise<void> {
     build: {
       ssr: true,
       outDir: installed('lib'),
-      rolldownOptions: { input: entries.map((entry) => join(root, 'src', `${entry}.ts`)) },
+      rolldownOptions: { input: entries.map((entry) => join(root, 'src', 'app', `${entry}.ts`)) },
     },
   });
 

@@ -24,7 +24,7 @@ test('the start-up check accepts exactly the Node versions in package.json’s e
 function freshClone(name = 'ringside fresh clone '): string {
   const clone = mkdtempSync(join(tmpdir(), name));
   onTestFinished(() => rmSync(clone, { recursive: true }));
-  for (const path of ['package.json', 'scripts', 'src/simulator/cli', 'e2e'])
+  for (const path of ['package.json', 'scripts', 'src/simulator/cli', 'src/app/cli', 'e2e'])
     cpSync(join(root, path), join(clone, path), { recursive: true });
   return clone;
 }

@@ -24,7 +24,7 @@ export function ruleNumbersIn(text) {
   return [...rules].sort((a, b) => a - b);
 }
 
-const EXCLUDED_PATHS = /^(?:scripts|src[\\/](?:checks|trace|ui))[\\/]/u;
+const EXCLUDED_PATHS = /^(?:scripts|src[\\/](?:simulator[\\/](?:checks|trace)|laboratory|\w+[\\/]page))[\\/]/u;
 
 /**
  * Returns the full names of the passed tests that count, from a Vitest or Playwright JSON report.

@@ -45,7 +45,9 @@ const ON_DEMAND = [
   'src/course/content/exercises',
   'docs/semantics.md',
 ].map(moduleId);
-const UI = moduleId('src/laboratory');
+const SOURCE = moduleId('src');
+/** The page's code: the laboratory, and the folder `page` of each home above it. */
+const PAGE_CODE = /\/src\/(laboratory\/|\w+\/page\/|app\/main\.ts$)/;
 
 type Graph = Pick<Rolldown.ChunkingContext, 'getModuleInfo'>;
 
@@ -64,7 +66,10 @@ function reachableFrom(graph: Graph, roots: readonly string[], imports: 'static'
 
 /** Everything else that the UI imports lazily is one chunk, which loads right after the first render. */
 const isLoadedNext = (graph: Graph, id: string): boolean =>
-  (graph.getModuleInfo(id)?.dynamicImporters.some((importer) => importer.startsWith(UI)) ?? false) &&
+  (graph
+    .getModuleInfo(id)
+    ?.dynamicImporters.some((importer) => importer.startsWith(SOURCE) && PAGE_CODE.test(importer)) ??
+    false) &&
   ![...STARTUP, ...ON_DEMAND].some((path) => id.startsWith(path));
 
 /**

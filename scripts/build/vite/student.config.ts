@@ -5,7 +5,7 @@ import { defineConfig } from 'vite';
 const root = join(import.meta.dirname, '../../..');
 
 export default defineConfig({
-  root: join(root, 'src', 'student'),
+  root: join(root, 'src', 'course', 'student'),
   base: './',
   publicDir: false,
   build: {
@@ -14,6 +14,6 @@ export default defineConfig({
     target: 'safari15', // students bring older phones than the lab itself supports
     sourcemap: true,
     modulePreload: false,
-    rolldownOptions: { input: join(root, 'src', 'student', 'join.html') },
+    rolldownOptions: { input: join(root, 'src', 'course', 'student', 'join.html') },
   },
 });

@@ -4,7 +4,7 @@ import type { Mutation } from './mutations';
 export const FORMER_BUGS: readonly Mutation[] = [
   {
     name: 'merges every duplicate of a batch while a write waits (rule 46)',
-    file: 'protocol/transfer/range-receiver.ts',
+    file: 'store/protocol/transfer/range-receiver.ts',
     from: 'stream.copiesInProgress >= MAX_COPIES_IN_PROGRESS',
     to: 'false',
     kind: 'expression',
@@ -13,7 +13,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'keeps a purged value from a restored backup (rule 31)',
-    file: 'protocol/repair/rebuilding.ts',
+    file: 'store/protocol/repair/rebuilding.ts',
     from: 'deletedVersions(core, record, held).length > 0',
     to: 'false',
     kind: 'expression',
@@ -21,7 +21,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'lets an abandoned node overwrite a later write (rule 33)',
-    file: 'protocol/membership/health.ts',
+    file: 'store/protocol/membership/health.ts',
     from: "core.settings.consistency === 'cp' && isAbandoned(core, node)",
     to: 'false',
     kind: 'expression',
@@ -30,7 +30,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'accepts an older value that a purged tombstone never saw (rule 28)',
-    file: 'protocol/repair/purge-cutoffs.ts',
+    file: 'store/protocol/repair/purge-cutoffs.ts',
     from: 'writtenMs < limitMs',
     to: 'false',
     kind: 'expression',
@@ -40,7 +40,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'writes a register below a tombstone that a replica has purged (rule 28)',
-    file: 'protocol/coordinator/write.ts',
+    file: 'store/protocol/coordinator/write.ts',
     from: 'open.purgedCounter',
     to: '0',
     kind: 'expression',
@@ -49,7 +49,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'shows a conflicting value without writing it back (rule 18)',
-    file: 'protocol/coordinator/write.ts',
+    file: 'store/protocol/coordinator/write.ts',
     from: 'formQuorum(open, holdersOfNewest(core, open, newest))',
     to: 'true',
     kind: 'expression',
@@ -58,7 +58,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'purges a tombstone that it has yet to hand off (rule 28)',
-    file: 'protocol/repair/tombstone-purge.ts',
+    file: 'store/protocol/repair/tombstone-purge.ts',
     from: 'mustHandOff(core, key)',
     to: 'false',
     kind: 'expression',
@@ -68,7 +68,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'evicts purge records that a removed node still needs (rule 28)',
-    file: 'protocol/repair/purged-keys.ts',
+    file: 'store/protocol/repair/purged-keys.ts',
     from: 'i >= expired && i < purge.changes',
     to: 'false',
     kind: 'expression',
@@ -77,7 +77,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'does not pass purge records on to a new owner (rule 28)',
-    file: 'protocol/transfer/range-receiver.ts',
+    file: 'store/protocol/transfer/range-receiver.ts',
     from: 'batch.purges ?? []',
     to: '[]',
     kind: 'expression',
@@ -86,7 +86,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'does not report a resurrection after a restart (rule 28)',
-    file: 'cluster/conductor/run/cluster-state.ts',
+    file: 'simulator/cluster/conductor/run/cluster-state.ts',
     from: 'this.resurrections.detectResurrection(event, this.ring.ring)',
     to: 'undefined',
     kind: 'expression',
@@ -95,7 +95,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'waits forever for the contact of a joining node (rule 32)',
-    file: 'protocol/membership/proposal-delivery.ts',
+    file: 'store/protocol/membership/proposal-delivery.ts',
     from: 'tryOtherContacts(core);',
     to: '',
     kind: 'statement',
@@ -104,7 +104,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'never finishes handing off a replica and a concurrent hint (rule 32)',
-    file: 'protocol/transfer/ownership-handoff.ts',
+    file: 'store/protocol/transfer/ownership-handoff.ts',
     from: 'mergeClocks(earlier.clock, clock)',
     to: 'clock',
     kind: 'expression',
@@ -114,7 +114,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'loses a removal with the node that accepted it (rule 32)',
-    file: 'protocol/membership/ring-dispatch.ts',
+    file: 'store/protocol/membership/ring-dispatch.ts',
     from: 'tickRingRequests(core);',
     to: '',
     kind: 'statement',
@@ -122,7 +122,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'rejects a join that has overtaken a removal (rule 32)',
-    file: 'protocol/ring/configuration.ts',
+    file: 'store/protocol/ring/configuration.ts',
     from: "CAPACITY_ERRORS.has(ringChangeError(settings, known, change)?.code ?? '')",
     to: 'false',
     kind: 'expression',
@@ -131,7 +131,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'lets a dead node block its own replacement (rule 33)',
-    file: 'protocol/membership/health.ts',
+    file: 'store/protocol/membership/health.ts',
     from: "core.members.get(node)?.status === 'down'",
     to: 'false',
     kind: 'expression',
@@ -140,7 +140,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'waits for the votes of abandoned nodes (rule 33)',
-    file: 'protocol/ring/configuration.ts',
+    file: 'store/protocol/ring/configuration.ts',
     from: 'abandoned.includes(id)',
     to: 'false',
     kind: 'expression',
@@ -148,7 +148,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'never marks a node down if a witness fails during the suspicion (rule 23)',
-    file: 'protocol/membership/suspicion.ts',
+    file: 'store/protocol/membership/suspicion.ts',
     from: 'isLong && row.confirmers.size >= needed',
     to: 'false',
     kind: 'expression',
@@ -158,7 +158,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'hands off forever to members that have all left (rule 32)',
-    file: 'protocol/membership/ring-dispatch.ts',
+    file: 'store/protocol/membership/ring-dispatch.ts',
     from: 'requestRingIfOutdated(core);',
     to: '',
     kind: 'statement',
@@ -168,7 +168,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'never asks a member for its vote again after its disk was full (rule 33)',
-    file: 'protocol/membership/claimant.ts',
+    file: 'store/protocol/membership/claimant.ts',
     from: 'recheckNonVoters(core);',
     to: '',
     kind: 'statement',
@@ -177,7 +177,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'does not report a resurrection on a new owner (rule 28)',
-    file: 'cluster/conductor/state/resurrection-tracker.ts',
+    file: 'simulator/cluster/conductor/state/resurrection-tracker.ts',
     from: 'this.#checkNewOwner(event)',
     to: 'undefined',
     kind: 'expression',
@@ -187,7 +187,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'never lets the coordinator of a read stand in as a fallback (rule 46)',
-    file: 'protocol/coordinator/replacement.ts',
+    file: 'store/protocol/coordinator/replacement.ts',
     from: '!used.has(node) && isHealthy(core, node)',
     to: 'node !== core.self && !used.has(node) && isHealthy(core, node)',
     kind: 'expression',
@@ -196,7 +196,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'crashes on every retry when its disk is nearly full (rule 34)',
-    file: 'cluster/node/node-host.ts',
+    file: 'simulator/cluster/node/node-host.ts',
     from: 'this.#spec.neededBytes',
     to: '0',
     kind: 'expression',
@@ -204,7 +204,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'accepts an outdated coordinator after losing its disk (rule 18)',
-    file: 'protocol/boot.ts',
+    file: 'store/protocol/boot.ts',
     from: 'dataLoss && spec.newestRing',
     to: 'undefined',
     kind: 'expression',

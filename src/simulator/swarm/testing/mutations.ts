@@ -40,7 +40,7 @@ const REGISTERS: SettingsInput = {
 export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'acknowledges before it is durable',
-    file: 'protocol/replica/replica.ts',
+    file: 'store/protocol/replica/replica.ts',
     from: '{ release: acknowledge, shouldCancel, onNotStored }',
     to: '(acknowledge(), { shouldCancel, onNotStored })',
     kind: 'expression',
@@ -48,7 +48,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'acknowledges a write that its full disk rejected',
-    file: 'protocol/replica/replica.ts',
+    file: 'store/protocol/replica/replica.ts',
     from: "probe('not-stored-on-full-disk');",
     to: "probe('not-stored-on-full-disk'); release?.(untruncated.clock);",
     kind: 'statement',
@@ -56,7 +56,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'waits for only W − 1 acknowledgements',
-    file: 'protocol/coordinator/quorum.ts',
+    file: 'store/protocol/coordinator/quorum.ts',
     from: "if (countTowardsQuorum(request) >= request.needed) return 'ok';",
     to: "if (countTowardsQuorum(request) >= Math.max(1, request.needed - 1)) return 'ok';",
     kind: 'statement',
@@ -64,7 +64,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'deletes a hint when it is sent',
-    file: 'protocol/handoff/handoff.ts',
+    file: 'store/protocol/handoff/handoff.ts',
     from: "send(core, owner, { kind: 'DeliverHint', key, set: stored.set });",
     to: "send(core, owner, { kind: 'DeliverHint', key, set: stored.set }); withKeyLock(core, key, (lock) => deleteHint(lock, owner, () => trace(core, { kind: 'HintDeleted', key, owner, held: core.hints.held })), () => {});",
     kind: 'statement',
@@ -72,7 +72,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'expires a hint that too few home replicas have',
-    file: 'protocol/handoff/hint-expiry.ts',
+    file: 'store/protocol/handoff/hint-expiry.ts',
     from: 'emitHintKept(core, hint, homeReplicas)',
     to: "withKeyLock(core, hint.key, (lock) => deleteHint(lock, hint.owner, () => trace(core, { kind: 'HintExpired', key: hint.key, owner: hint.owner, ageMs: Math.floor((core.now - hint.storedAt) / 1000), heldBy: [], held: core.hints.held })), () => {})",
     kind: 'expression',
@@ -81,7 +81,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'forgets purged tombstones',
-    file: 'protocol/repair/purged-keys.ts',
+    file: 'store/protocol/repair/purged-keys.ts',
     from: 'preventsResurrection(settings) ? purgedKeys.get(key)?.record : undefined',
     to: 'undefined',
     kind: 'expression',
@@ -90,7 +90,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'forgets tombstones in merges',
-    file: 'protocol/versions/version-set.ts',
+    file: 'store/protocol/versions/version-set.ts',
     from: 'sortVersions(siblings)',
     to: 'sortVersions(siblings.filter((one) => one.value !== undefined))',
     kind: 'expression',
@@ -98,7 +98,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'does not increment its counter',
-    file: 'protocol/versions/version-set.ts',
+    file: 'store/protocol/versions/version-set.ts',
     from: 'Math.max(counterOf(seen, actor), above) + 1',
     to: 'Math.max(counterOf(seen, actor), above, 1)',
     kind: 'expression',
@@ -106,7 +106,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'drops siblings that the context does not cover',
-    file: 'protocol/versions/version-set.ts',
+    file: 'store/protocol/versions/version-set.ts',
     from: 'stored.siblings.filter((sibling) => !covers(context, sibling.dot))',
     to: '[]',
     kind: 'expression',
@@ -114,7 +114,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'loses what the other side has not seen in a merge',
-    file: 'protocol/versions/version-set.ts',
+    file: 'store/protocol/versions/version-set.ts',
     from: '!covers(other.clock, sibling.dot) || holdsDot(other, sibling.dot)',
     to: 'holdsDot(other, sibling.dot)',
     kind: 'expression',
@@ -122,7 +122,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'sends a stale replica its own version as read repair',
-    file: 'protocol/repair/read-repair.ts',
+    file: 'store/protocol/repair/read-repair.ts',
     from: "{ kind: 'RepairReplica', ...repair }",
     to: "{ kind: 'RepairReplica', key: request.key, set: found ?? merged }",
     kind: 'expression',
@@ -131,7 +131,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'refutes without a higher incarnation',
-    file: 'protocol/membership/gossip.ts',
+    file: 'store/protocol/membership/gossip.ts',
     from: 'suspected + 1',
     to: 'suspected',
     kind: 'expression',
@@ -140,14 +140,14 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'keeps the smaller of two heartbeats',
-    file: 'protocol/membership/membership-row.ts',
+    file: 'store/protocol/membership/membership-row.ts',
     from: 'a.heartbeat > b.heartbeat',
     to: 'a.heartbeat < b.heartbeat',
     kind: 'expression',
   },
   {
     name: 'skips the write-back of a register read',
-    file: 'protocol/coordinator/register.ts',
+    file: 'store/protocol/coordinator/register.ts',
     from: 'held.includes(target.node)',
     to: 'true',
     kind: 'expression',
@@ -155,7 +155,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'skips the query phase of a register write',
-    file: 'protocol/coordinator/write.ts',
+    file: 'store/protocol/coordinator/write.ts',
     from: "core.settings.consistency !== 'cp'",
     to: 'true',
     kind: 'expression',
@@ -164,7 +164,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'counts a confirmation twice',
-    file: 'protocol/membership/suspicion.ts',
+    file: 'store/protocol/membership/suspicion.ts',
     from: 'row.confirmers.add(from);',
     to: 'row.confirmers.add(from); row.confirmers.add((from + "#") as NodeId);',
     kind: 'statement',
@@ -173,7 +173,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'counts a home replica and its fallback separately',
-    file: 'protocol/coordinator/coordinated-request.ts',
+    file: 'store/protocol/coordinator/coordinated-request.ts',
     from: 'return fewest;',
     to: 'return slots.filter(counts).length;',
     kind: 'statement',
@@ -182,7 +182,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'ignores the context',
-    file: 'protocol/coordinator/client.ts',
+    file: 'store/protocol/coordinator/client.ts',
     from: 'request.context ?? EMPTY_CLOCK',
     to: 'EMPTY_CLOCK',
     kind: 'expression',
@@ -190,7 +190,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'does not lock the key',
-    file: 'protocol/key-lock.ts',
+    file: 'store/protocol/key-lock.ts',
     from: 'lock !== undefined',
     to: 'false',
     kind: 'expression',
@@ -198,7 +198,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'keeps its identity on an empty disk',
-    file: 'protocol/boot.ts',
+    file: 'store/protocol/boot.ts',
     from: 'incarnation === 1 ? spec.self : `${spec.self}~${incarnation}`',
     to: 'spec.self',
     kind: 'expression',
@@ -206,7 +206,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'never acknowledges a hint',
-    file: 'protocol/replica/replica.ts',
+    file: 'store/protocol/replica/replica.ts',
     from: "(clock) => send(core, from, { kind: 'AcknowledgeHint', key, clock })",
     to: '() => {}',
     kind: 'expression',
@@ -214,7 +214,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'uses its home actor ID as a fallback',
-    file: 'protocol/coordinator/local-replica.ts',
+    file: 'store/protocol/coordinator/local-replica.ts',
     from: '`${core.identity}+${epoch}`',
     to: 'core.identity',
     kind: 'expression',
@@ -222,7 +222,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'answers before the commit',
-    file: 'cluster/node/node-storage.ts',
+    file: 'simulator/cluster/node/node-storage.ts',
     from: 'return this.#engine.commit(this.#mark());',
     to: 'return;',
     kind: 'statement',
@@ -230,7 +230,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'loses an edit of the MANIFEST',
-    file: 'storage/persistence/manifest.ts',
+    file: 'store/storage/persistence/manifest.ts',
     from: 'this.applyEdit(edit);\n    this.stageEdit(edit);',
     to: 'this.applyEdit(edit);',
     kind: 'statement',
@@ -239,7 +239,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'has a Bloom filter with false negatives',
-    file: 'storage/sstable/filter-block.ts',
+    file: 'store/storage/sstable/filter-block.ts',
     from: 'bloomMayContain(this.bytes, bloomHash(userKey), start, end)',
     to: 'bloomMayContain(this.bytes, bloomHash(userKey) + 1, start, end)',
     kind: 'expression',
@@ -247,7 +247,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'deletes the log before its table is written',
-    file: 'storage/engine/write-path.ts',
+    file: 'store/storage/engine/write-path.ts',
     from: 'this.immutable = { memtable, log, draft: new TableDraft(memtable, this.parts.compression) };',
     to: "this.immutable = { memtable, log, draft: new TableDraft(memtable, this.parts.compression) }; this.parts.staging.deleteFile('wal', log.file);",
     kind: 'statement',
@@ -256,7 +256,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'does not verify a log record’s checksum',
-    file: 'storage/log/log-reader.ts',
+    file: 'store/storage/log/log-reader.ts',
     from: 'view.getUint32(0, true) !== maskedCrc(bytes.subarray(start - 1, next))',
     to: 'false',
     kind: 'expression',
@@ -265,7 +265,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'appends to a torn log',
-    file: 'storage/persistence/recovery.ts',
+    file: 'store/storage/persistence/recovery.ts',
     from: 'nextLog === undefined && tornBytes === 0',
     to: 'nextLog === undefined',
     kind: 'expression',
@@ -274,7 +274,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'rebuilds a register from only one other home replica',
-    file: 'protocol/repair/rebuilding.ts',
+    file: 'store/protocol/repair/rebuilding.ts',
     from: 'intact.length >= n - Math.min(r, w) + 1',
     to: 'intact.length >= 1',
     kind: 'expression',
@@ -283,7 +283,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'takes half of N for `quorum` (rule 38)',
-    file: 'protocol/quorum-levels.ts',
+    file: 'store/protocol/quorum-levels.ts',
     from: 'majorityOf(n)',
     to: 'Math.ceil(n / 2)',
     kind: 'expression',
@@ -292,7 +292,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'counts fallbacks towards PR and PW (rule 39)',
-    file: 'protocol/coordinator/quorum-conditions.ts',
+    file: 'store/protocol/coordinator/quorum-conditions.ts',
     from: 'standsInFor === undefined',
     to: 'true',
     kind: 'expression',
@@ -301,7 +301,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'accepts a weak quorum in cp (rule 40)',
-    file: 'protocol/quorum-levels.ts',
+    file: 'store/protocol/quorum-levels.ts',
     from: 'fewest >= required',
     to: 'true',
     kind: 'expression',
@@ -310,7 +310,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'places replicas without regard to datacenters (rule 41)',
-    file: 'protocol/ring/datacenters.ts',
+    file: 'store/protocol/ring/datacenters.ts',
     from: 'datacenters.get(node) === dc',
     to: 'true',
     kind: 'expression',
@@ -319,7 +319,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'takes a fallback from another datacenter (rule 42)',
-    file: 'protocol/ring/preference.ts',
+    file: 'store/protocol/ring/preference.ts',
     from: 'datacenters.get(fallback) === datacenters.get(node)',
     to: 'true',
     kind: 'expression',
@@ -337,7 +337,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'counts remote replicas towards local_quorum (rule 44)',
-    file: 'protocol/quorum-levels.ts',
+    file: 'store/protocol/quorum-levels.ts',
     from: 'majorities.filter(({ dc }) => dc === localDc)',
     to: 'majorities.filter(({ dc }) => dc === localDc).map(({ needed }) => ({ needed }))',
     kind: 'expression',
@@ -346,7 +346,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     name: 'adds up each_quorum across datacenters (rule 45)',
-    file: 'protocol/quorum-levels.ts',
+    file: 'store/protocol/quorum-levels.ts',
     from: "if (level === 'each_quorum') return majorities;",
     to: "if (level === 'each_quorum') return [{ needed: totalNeeded(majorities) }];",
     kind: 'statement',

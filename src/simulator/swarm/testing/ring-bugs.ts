@@ -1,7 +1,7 @@
 // Deliberate bugs in the agreement on the ring (rule 33). Each breaks one condition of Paxos or of the lab's recovery.
 import type { Mutation } from './mutations';
 
-const ELECTION = 'protocol/membership/claimant-election.ts';
+const ELECTION = 'store/protocol/membership/claimant-election.ts';
 const SHORT = { kind: 'expression', operations: 15 } as const;
 
 export const RING_BUGS: readonly Mutation[] = [
@@ -32,7 +32,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'stays claimant after promising a higher term, and votes in lower terms (rule 33)',
-    file: 'protocol/membership/ring-state.ts',
+    file: 'store/protocol/membership/ring-state.ts',
     from: 'promised === term',
     to: 'true',
     scenario: 'rival-claimants',
@@ -40,7 +40,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'commits an epoch without a majority (rule 33)',
-    file: 'protocol/membership/current-ring.ts',
+    file: 'store/protocol/membership/current-ring.ts',
     from: 'voters.filter(supports).length > voters.length / 2',
     to: 'voters.some(supports)',
     scenario: 'rival-claimants',
@@ -48,7 +48,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'keeps its vote after its disk is wiped (rule 31)',
-    file: 'protocol/membership/ring-state.ts',
+    file: 'store/protocol/membership/ring-state.ts',
     from: '{ ...known, voting: false, proposals: [] }',
     to: 'known',
     scenario: 'rival-claimants',
@@ -56,7 +56,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'keeps its vote after its log is truncated (rule 31)',
-    file: 'protocol/boot.ts',
+    file: 'store/protocol/boot.ts',
     from: 'spec.logWasCut && !spec.isRingUntouched',
     to: 'false',
     scenario: 'truncated-claimant',
@@ -72,7 +72,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'hands the ring to an abandoned claimant (rule 33)',
-    file: 'protocol/membership/claimant.ts',
+    file: 'store/protocol/membership/claimant.ts',
     from: '!isAbandoned(core, id)',
     to: 'true',
     scenario: 'last-survivor',
@@ -80,7 +80,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'appoints a claimant for a term that was already used (rule 33)',
-    file: 'cluster/conductor/run/ring-recovery.ts',
+    file: 'simulator/cluster/conductor/run/ring-recovery.ts',
     from: 'highestTermOf(state) + 1',
     to: 'Math.max(1, highestTermOf(state))',
     scenario: 'split-recovery',
@@ -88,7 +88,7 @@ export const RING_BUGS: readonly Mutation[] = [
   {
     ...SHORT,
     name: 'recovers from an outdated ring (rule 33)',
-    file: 'cluster/conductor/state/ring-tracker.ts',
+    file: 'simulator/cluster/conductor/state/ring-tracker.ts',
     from: '{ ...this.#newest, term, epoch: epoch + 1, claimant, ...abandoned }',
     to: '{ ...knownRingOf(initialConfiguration(this.#settings)), term, epoch: epoch + 1, claimant, ...abandoned }',
     scenario: 'split-recovery',
