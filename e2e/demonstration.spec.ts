@@ -1,6 +1,6 @@
 // A demonstration that is improvised on the page, and then sent as a link, an embed or slides.
 import type { Locator, Page } from '@playwright/test';
-import { client, HINT_LEAVES, inPage, openAddNode, openQuiet, ringLink } from './support/lab-page';
+import { client, HINT_LEAVES, inPage, networkLink, openAddNode, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
@@ -188,7 +188,7 @@ test('a node that is added during a partition joins the chosen side', { tag: '@n
   await button(page, 'Add the node').click();
   await runFor(page, 3000);
   await expect(page.getByRole('img', { name: 'separates n1, n2 and n6 from n3, n4 and n5' })).toBeVisible();
-  await expect(ringLink(page, 'n1-n2')).not.toHaveAttribute('data-cut', 'both');
+  await expect(networkLink(page, 'n1-n2')).not.toHaveAttribute('data-cut', 'both');
   await expect(page.getByRole('complementary', { name: 'Ring membership change' })).toContainText(
     /a majority of the nodes|not yet agreed/,
   );

@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { Dialog } from '#laboratory/state/ui-store.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { seriousViolations } from './support/accessibility';
-import { inPage, openQuiet, operations, ringNode, runCommand, showTab, toggleLine } from './support/lab-page';
+import { inPage, networkNode, openQuiet, operations, runCommand, showTab, toggleLine } from './support/lab-page';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -111,7 +111,7 @@ test('every menu and popover opens within the window, and passes axe', async ({ 
 
   for (const name of [/^Cluster/, /^Help and/, /^Speed/, /^Runs/, /via/, /^More actions for n1/])
     await check(page.getByRole('button', { name }).and(page.locator('[aria-haspopup]')).first());
-  await check(ringNode(page, 'n1').locator('[aria-haspopup=dialog]').first());
+  await check(networkNode(page, 'n1').locator('[aria-haspopup=dialog]').first());
   await runCommand(page, 'Show the guarantees');
   await expectUsable(page.getByRole('dialog', { name: 'Guarantees in detail' }), 'guarantees');
   await page.keyboard.press('Escape');
@@ -143,7 +143,7 @@ test('a node’s card opens beside it, and the story keeps its room in every vie
     await expect(card).toContainText(`n${number} ·`);
     await expect(card).toBeInViewport({ ratio: 1 });
 
-    const [a, b] = [await card.boundingBox(), await ringNode(page, `n${number}`).boundingBox()];
+    const [a, b] = [await card.boundingBox(), await networkNode(page, `n${number}`).boundingBox()];
     if (a === null || b === null) throw new Error('the card or the node is not drawn');
     const gap = Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
     expect(gap).toBeGreaterThanOrEqual(0);

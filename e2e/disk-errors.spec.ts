@@ -1,7 +1,7 @@
 // Databases that fail to open: the page promptly names the node and a remedy, and recovers once they open.
 import { unzipSync } from 'fflate';
 import { serveWithWorkerPrelude } from './support/broken-browser';
-import { inPage, liveNodes, nodeRow, openPage, ringNode, showTab } from './support/lab-page';
+import { inPage, liveNodes, networkNode, nodeRow, openPage, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -24,7 +24,7 @@ test('a node reports that an old connection blocks its database, and can start o
   });
   await inPage(page, (lab) => lab.start('n2'));
   await expect(nodeRow(page, 'n2')).toContainText('crashed: An older connection to this database is still open.');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'crashed');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'crashed');
   await page.keyboard.press('2');
   const card = page.getByRole('complementary', { name: 'node' });
   await expect(card).toContainText('because');

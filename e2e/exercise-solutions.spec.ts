@@ -3,7 +3,7 @@
 
 import type { Page } from '@playwright/test';
 import { EXERCISES } from '#course/content/exercises/index.ts';
-import { chooseVia, client, clientTab, inPage, nodeRow, ringNode, stageView } from './support/lab-page';
+import { chooseVia, client, clientTab, inPage, networkNode, nodeRow, stageView } from './support/lab-page';
 import { smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -298,8 +298,8 @@ test.describe('after a mistake on a low touch screen', () => {
     await page.getByRole('menuitemcheckbox', { name: 'n1' }).click();
 
     for (const step of [partition('n4'), put('new')]) await step(page);
-    await expect(ringNode(page, 'n1').locator('[data-replica]')).toHaveText('D2 new');
-    await expect(ringNode(page, 'n4')).toContainText(/D1 old stale|stale.*D1 old/);
+    await expect(networkNode(page, 'n1').locator('[data-replica]')).toHaveText('D2 new');
+    await expect(networkNode(page, 'n4')).toContainText(/D1 old stale|stale.*D1 old/);
   });
 
   test('two crashes leave room for the goal, the diagram and a hint', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Completing an exercise from start to finish, by touch on a phone and by keyboard.
 import type { Page } from '@playwright/test';
-import { client, clientTab, inPage, nodeRow, operations, ringNode, viewTab } from './support/lab-page';
+import { client, clientTab, inPage, networkNode, nodeRow, operations, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });
@@ -72,7 +72,7 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   await expect(card(page).getByRole('group', { name: 'Goal' })).toBeFocused();
   await page.keyboard.press('4');
   await page.keyboard.press('k');
-  await expect(ringNode(page, 'n4')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n4')).toHaveAttribute('data-state', 'dead');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('Wipe the disk of n6');
   await page.keyboard.press('Enter');

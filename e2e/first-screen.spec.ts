@@ -1,16 +1,16 @@
 // Tests the first visit, and switching the central area (the stage) between the views.
 import type { Page } from '@playwright/test';
 import {
-  clickOnRing,
+  clickOnNetwork,
   client,
   inPage,
   liveNodes,
+  networkLink,
+  networkNode,
   nodeRow,
   openPage,
   openQuiet,
   operations,
-  ringLink,
-  ringNode,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -109,11 +109,11 @@ test('each main view has its own URL, and links can be cut and nodes killed from
     await expect(stage).toHaveAttribute('data-stage', name);
     await expect(stage.locator('[data-headline]')).toBeVisible();
   }
-  await clickOnRing(page, ringLink(page, 'n1-n3'));
+  await clickOnNetwork(page, networkLink(page, 'n1-n3'));
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText('1 hint');
-  await ringNode(page, 'n2').dblclick({ force: true });
+  await networkNode(page, 'n2').dblclick({ force: true });
   await expect(liveNodes(page)).toHaveCount(4);
 
   await views.getByRole('radio', { name: 'Gossip' }).click();

@@ -2,7 +2,7 @@
 // writes again once space is available.
 import type { NodeId } from '#base/ids.ts';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
-import { inPage, nodeRow, openPage, ringNode } from './support/lab-page';
+import { inPage, networkNode, nodeRow, openPage } from './support/lab-page';
 import { quotaControl } from './support/quota';
 import { expect, test } from './support/test';
 
@@ -49,7 +49,7 @@ test('nodes with full storage serve reads, reject writes until space is availabl
   await setQuota(EXHAUSTED_QUOTA_BYTES);
   await page.keyboard.press('2');
   await expect(nodeRow(page, 'n2')).toContainText('disk full');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
   const card = page.getByRole('complementary', { name: 'node' });
   await expect(card).toContainText('serves reads but rejects writes until space is freed');
   expect(await inPage(page, async (lab) => (await lab.get('key 0', { via: 'n2' })).siblings?.length)).toBe(1);

@@ -2,13 +2,13 @@
 import type { Page } from '@playwright/test';
 import { recordAnnouncements } from './support/announcements';
 import {
-  clickOnRing,
+  clickOnNetwork,
   guaranteeIndicator,
   inPage,
+  networkLink,
   openPage,
   openQuiet,
   operations,
-  ringLink,
   runCommand,
   showTab,
   stageView,
@@ -27,7 +27,7 @@ test('a row says that replicas differ, and the indicator that a write is lost on
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
   await expect(indicator).toHaveAttribute('data-indicator', 'holds');
   await expect(indicator).toBeHidden();
-  await clickOnRing(page, ringLink(page, 'n1-n3'));
+  await clickOnNetwork(page, networkLink(page, 'n1-n3'));
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'ink', { via: 'n1' }));
   await inPage(page, (lab) => lab.runFor(2000));
   await expect(page.locator('[data-mechanism=merkle]')).toContainText('1 key differs');

@@ -2,15 +2,15 @@
 import type { Locator, Page } from '@playwright/test';
 import { seriousViolations } from './support/accessibility';
 import {
-  clickOnRing,
+  clickOnNetwork,
   client,
   clientTab,
   inPage,
+  networkNode,
   nodeName,
   nodeRow,
   openQuiet,
   operations,
-  ringNode,
   runCommand,
   showDetails,
   showTab,
@@ -116,7 +116,7 @@ test('the node menu, history banner and projector mode do not cover any node', {
       await expectNoOverlaps(page, `${at}, past`);
       await page.keyboard.press('Escape');
       await expectNoOverlaps(page, at);
-      await clickOnRing(page, nodeName(page, 'n4'));
+      await clickOnNetwork(page, nodeName(page, 'n4'));
       await expect(page.getByRole('menu', { name: 'Actions for n4' })).toBeInViewport({ ratio: 0.99 });
       await page.keyboard.press('Escape'); // close the menu
       await page.keyboard.press('Escape'); // clear the selection
@@ -252,7 +252,7 @@ test('every ring action is available by keyboard from the cluster list', async (
   await expect(list).toBeInViewport();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(ringNode(page, 'n1')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n1')).toHaveAttribute('data-state', 'dead');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -276,6 +276,6 @@ test('single-key shortcuts can be turned off', async ({ page }) => {
   await toggleShortcuts();
   await page.keyboard.type('3k');
 
-  await expect(ringNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
 });

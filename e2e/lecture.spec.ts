@@ -9,11 +9,11 @@ import {
   HINT_LEAVES,
   inPage,
   liveNodes,
+  networkNode,
   openPage,
   openQuiet,
   operations,
   putByHand,
-  ringNode,
   runCommand,
   showNodeDetails,
   showTab,
@@ -334,7 +334,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await expect(caption).toContainText('n3 raises its heartbeat');
 
   await showTab(page, 'Overview');
-  await expect(ringNode(page, 'n3')).toBeVisible();
+  await expect(networkNode(page, 'n3')).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeHidden();
   await showNodeDetails(page, 'n3');
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeVisible();
@@ -385,6 +385,6 @@ test('in a link and an embed of one view, each moment has its own key, and the b
     expect([...new Set(moments.map(({ view, key }) => `${view} ${key}`))]).toEqual(['ring cart:alice', 'ring bob']);
 
     const badgeBottom = await guaranteeIndicator(page).evaluate((badge) => badge.getBoundingClientRect().bottom);
-    expect((await ringNode(page, 'n2').boundingBox())?.y).toBeGreaterThanOrEqual(badgeBottom);
+    expect((await networkNode(page, 'n2').boundingBox())?.y).toBeGreaterThanOrEqual(badgeBottom);
   }
 });

@@ -10,7 +10,7 @@ import { captureRun, parseRun } from '#simulator/lab/runs/run-file.ts';
 import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { MAX_EVENTS } from '#simulator/trace/log/trace-log.ts';
 import { ageClusterOnReload } from '../scripts/browsers/age-cluster';
-import { inPage, operations, putByHand, ringNode, toast } from './support/lab-page';
+import { inPage, networkNode, operations, putByHand, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -25,7 +25,7 @@ async function reloadAt(page: Page, labSeconds: number): Promise<void> {
   await page.goto('/');
   await putByHand(page, 'cart:alice', 'pen');
   await inPage(page, (lab) => lab.speed(5));
-  await expect(ringNode(page, 'n3')).toContainText('pen');
+  await expect(networkNode(page, 'n3')).toContainText('pen');
   await inPage(page, (lab) => lab.runFor(100).then(() => lab.kill('n3')));
 
   await ageClusterOnReload(page, labSeconds);
@@ -35,8 +35,8 @@ async function reloadAt(page: Page, labSeconds: number): Promise<void> {
 test('a reload draws the data at once, and only a put that needs its context waits', async ({ page }) => {
   await reloadAt(page, ENDLESS_S);
   await expect(page.getByRole('progressbar', { name: 'Restoring the history' })).toBeVisible();
-  await expect(ringNode(page, 'n1')).toContainText('pen');
-  await expect(ringNode(page, 'n3')).not.toContainText('no value');
+  await expect(networkNode(page, 'n1')).toContainText('pen');
+  await expect(networkNode(page, 'n3')).not.toContainText('no value');
   await expect(page.locator('[data-indicator=undecided]')).toBeAttached();
   await expect(page.locator('[data-indicator=undecided]')).toBeHidden();
 

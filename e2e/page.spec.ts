@@ -1,20 +1,20 @@
 // Basic mouse and keyboard interactions, and the feedback the page gives.
 import type { Locator } from '@playwright/test';
 import {
-  clickOnRing,
+  clickOnNetwork,
   client,
   clientTab,
   inPage,
   lasso,
   liveNodes,
+  networkLink,
+  networkNode,
   nodeName,
   nodeRow,
   openPage,
   openQuiet,
   operations,
   putByHand,
-  ringLink,
-  ringNode,
   showDetails,
   showNodeDetails,
   showTab,
@@ -120,7 +120,7 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await page.keyboard.press('Escape');
   await showTab(page, 'Overview');
   await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-  await clickOnRing(page, page.locator('[data-ring] [data-key-name="session:5678"] text'));
+  await clickOnNetwork(page, page.locator('[data-ring] [data-key-name="session:5678"] text'));
   await showTab(page, 'Versions');
   await expect(page.locator('[data-version][data-status=current]')).toContainText('active');
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
@@ -129,9 +129,9 @@ test('loading the sample data shows six keys on the ring and in the key list', {
 
 test('clicking a link cuts or heals both directions; clicking an arrowhead affects one direction', async ({ page }) => {
   await openQuiet(page);
-  const link = ringLink(page, 'n1-n3');
+  const link = networkLink(page, 'n1-n3');
   const cutLinks = () => inPage(page, (lab) => [...lab.view('links').cut.keys()].sort());
-  await clickOnRing(page, link);
+  await clickOnNetwork(page, link);
   await expect(link).toHaveAttribute('data-cut', 'both');
   await page.mouse.down({ clickCount: 2 }); // second click of a double click
   await page.mouse.up({ clickCount: 2 });
@@ -139,7 +139,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   expect(await cutLinks()).toEqual(['n1>n3', 'n3>n1']);
   await expect(page.getByRole('img', { name: 'The link between n1 and n3 is cut.' })).toBeVisible();
 
-  await clickOnRing(page, link);
+  await clickOnNetwork(page, link);
   await expect(link).toHaveAttribute('data-cut', 'no');
   expect(await cutLinks()).toEqual([]);
 
@@ -154,7 +154,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
 
 test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
   await openQuiet(page);
-  const { x = 0, y = 0, width = 0, height = 0 } = (await ringNode(page, 'n1').boundingBox()) ?? {};
+  const { x = 0, y = 0, width = 0, height = 0 } = (await networkNode(page, 'n1').boundingBox()) ?? {};
   await page.mouse.move(x + width + 15, y);
   await page.mouse.down();
   await page.mouse.move(x + width + 15, y + height + 15, { steps: 5 });
@@ -168,13 +168,13 @@ test('dragging a line across links cuts them all, and one undo heals them all', 
 
 test('a node can be killed and started from the ring, from its card and with the K key', async ({ page }) => {
   await openQuiet(page);
-  const isDown = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
-  const isLive = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
-  await clickOnRing(page, ringNode(page, 'n2'));
+  const isDown = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  const isLive = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+  await clickOnNetwork(page, networkNode(page, 'n2'));
   await page.getByRole('menuitem', { name: 'Crash n2' }).click();
   await isDown();
   await expect(nodeRow(page, 'n2')).toContainText('down');
-  await clickOnRing(page, ringNode(page, 'n2'));
+  await clickOnNetwork(page, networkNode(page, 'n2'));
   await page.getByRole('menuitem', { name: 'Restart n2' }).click();
   await isLive();
 
@@ -202,10 +202,10 @@ test('a node’s card makes room for a menu that opens after it', async ({ page 
   await page.evaluate(() =>
     window.addEventListener('click', (event) => event.stopPropagation(), { capture: true, once: true }),
   );
-  await clickOnRing(page, ringNode(page, 'n2'));
+  await clickOnNetwork(page, networkNode(page, 'n2'));
 
   await page.getByRole('menuitem', { name: 'Crash n2' }).click();
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
 });
 
 test('a write that misses its quorum shows which replicas responded and how many were required', async ({ page }) => {
@@ -314,7 +314,7 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
 test('the event feed describes events, and clicking one jumps to its time', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(1500));
-  await clickOnRing(page, ringLink(page, 'n2-n3'));
+  await clickOnNetwork(page, networkLink(page, 'n2-n3'));
   await inPage(page, (lab) => lab.runFor(500));
   await showTab(page, 'Events');
   const row = page.getByRole('list', { name: 'Events, newest last' }).getByText('The link n2 → n3 is cut');

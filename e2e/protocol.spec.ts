@@ -3,13 +3,13 @@ import {
   client,
   inPage,
   liveNodes,
+  networkNode,
   nodeName,
   nodeRow,
   openAddNode,
   openQuiet,
   operations,
   putByHand,
-  ringNode,
   showDetails,
   showNodeDetails,
   showTab,
@@ -232,7 +232,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await page.keyboard.press('Escape');
   for (const fault of [/^( · )?clock −2 s$/, /^( · )?disk 1–12 ms$/])
     await expect(nodeRow(page, 'n4').getByText(fault)).toBeVisible();
-  await expect(ringNode(page, 'n4')).toContainText('−2 s');
+  await expect(networkNode(page, 'n4')).toContainText('−2 s');
   await inPage(page, async (lab) => {
     await lab.runFor(3000);
     await Promise.all([
@@ -261,7 +261,7 @@ test('a node paused from the palette is alive but unresponsive, and resuming it 
   };
   await runFromPalette('pause n2');
   await expect(nodeRow(page, 'n2')).toContainText('paused: unresponsive');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
   await runFromPalette('resume n2');
   await expect(nodeRow(page, 'n2')).toContainText('0 keys');
   await page.keyboard.press('Control+z');
@@ -286,7 +286,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
     while (lab.events({ kind: 'RangeStreamStarted' }).length === 0) await lab.runFor(10);
   });
   await expect(toast(page)).toBeHidden();
-  await expect(ringNode(page, 'n6')).toContainText('joining');
+  await expect(networkNode(page, 'n6')).toContainText('joining');
   await expect(page.locator('[data-joins=n6]')).toBeVisible();
   await expect(page.locator('[data-sample]').first()).toContainText(/key \d+ is on the next.*n6.*3 replicas/);
   const midway = await inPage(page, (lab) => lab.now());
@@ -301,7 +301,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await expect(question).toContainText('of the keys change owner');
   await question.getByRole('button', { name: 'Remove n2' }).click();
   await inPage(page, (lab) => lab.whenIdle());
-  await expect(ringNode(page, 'n2')).toHaveCount(0);
+  await expect(networkNode(page, 'n2')).toHaveCount(0);
   await expect(page.locator('[data-band="n2"]')).toHaveCount(0);
 
   await pressShortcut(page, 'Home');
@@ -350,7 +350,7 @@ test('the page’s advice lets a ring of N nodes recover after a majority of the
     await advance();
   }
   await expect(nodeRow(page, 'n2')).toContainText('down · removed');
-  await expect(ringNode(page, 'n3')).toHaveCount(0);
+  await expect(networkNode(page, 'n3')).toHaveCount(0);
   await expect(page.getByTitle('All settings of this cluster')).toContainText('3 nodes');
   await expect(page.locator('[data-stage]').getByText('n2 and n3 are down')).toBeHidden();
   await expectRejection('n2', 'n2 has already left the ring');

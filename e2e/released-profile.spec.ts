@@ -11,7 +11,7 @@ import { replay } from '#simulator/lab/node-lab.ts';
 import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import { decodeLessonLink, decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { browserLaunchOptions, pageLaunchOptions } from '../scripts/browsers/find-browser.mjs';
-import { client, inPage, liveNodes, ringNode, showTab } from './support/lab-page';
+import { client, inPage, liveNodes, networkNode, showTab } from './support/lab-page';
 import { pressShortcut, runsButton } from './support/runs';
 import { logInAgain, storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
@@ -52,7 +52,7 @@ async function openIn(
  */
 async function expectReleasedData(page: Page): Promise<void> {
   await expect(liveNodes(page)).toHaveCount(5);
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
   const found = await inPage(page, async (lab) => {
     await lab.speed(2);
     const valuesOf = async (key: string) => (await lab.get(key)).siblings ?? [];
@@ -150,7 +150,7 @@ test('a browser profile from release b12e556 opens with its data, history and sa
   await withProfile('released/b12e556/profile.tgz', async (profile) => {
     const { page, close } = await openIn(profile, baseURL ?? '');
     await expect(liveNodes(page)).toHaveCount(5);
-    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+    await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
     const found = await inPage(page, async (lab) => {
       await lab.speed(2);
       const keys = ['cart', ...Array.from({ length: 40 }, (_, i) => `key:${i}`)];
@@ -167,7 +167,7 @@ test('a browser profile from release b12e556 opens with its data, history and sa
     await expect.poll(() => inPage(page, (lab) => lab.events({ from: 0 })[0]?.at)).toBe(0);
     await pressShortcut(page, 'Home');
     await expect(page.getByTestId('lab-clock')).toHaveText('0.000 s');
-    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+    await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
     await page.getByRole('button', { name: 'Back to now' }).click();
     await expectNodeToJoin(page);
 
@@ -322,7 +322,7 @@ test('the disks that an Undo of release eab4b4f76 rewrote open, with its saved r
 }) => {
   await withProfile('released/eab4b4f76/profile.tgz', async (profile) => {
     const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
-    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+    await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
     await expect(client(page).getByLabel('Key')).toHaveValue('lamp:3');
     await expect(client(page).getByLabel('Value', { exact: true })).toHaveValue('unsent');
 

@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { findBrowser } from '../scripts/browsers/find-browser.mjs';
 import { startPlainBrowser } from '../scripts/browsers/plain-browser.mjs';
-import { client, inPage, openPage, operations, putByHand, ringLink, ringNode } from './support/lab-page';
+import { client, inPage, networkLink, networkNode, openPage, operations, putByHand } from './support/lab-page';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -46,7 +46,7 @@ test('history from before a reload can be viewed and reached by stepping back', 
   await openPage(page);
   const before = await createHistory(page);
   await page.reload();
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
   await inPage(page, async (lab) => {
     await lab.pause();
     await lab.heal();
@@ -62,12 +62,12 @@ test('history from before a reload can be viewed and reached by stepping back', 
   }
   await expect(banner).toBeVisible();
   expect(await shownMs()).toBeLessThan(reopenedAt / 1000);
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
-  await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
+  await expect(networkLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
   await pressShortcut(page, 'Home');
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'live');
   await page.getByRole('button', { name: 'Back to now' }).click();
-  await expect(ringLink(page, 'n1-n3')).not.toHaveAttribute('data-cut', 'both');
+  await expect(networkLink(page, 'n1-n3')).not.toHaveAttribute('data-cut', 'both');
 
   await page.reload();
   await waitForHistory(page);
@@ -113,7 +113,7 @@ test('a shared run includes history from before a reload', { tag: '@nightly' }, 
   await openPage(page);
   const before = await createHistory(page);
   await page.reload();
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
   await inPage(page, async (lab) => {
     await lab.speed(5);
     await lab.heal();
@@ -122,7 +122,7 @@ test('a shared run includes history from before a reload', { tag: '@nightly' }, 
   });
   await waitForHistory(page);
   await pressShortcut(page, 'Home');
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'live');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('radio', { name: 'At this moment' }).click();
   const link = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue();
@@ -133,7 +133,7 @@ test('a shared run includes history from before a reload', { tag: '@nightly' }, 
   expect(await inPage(other, (lab) => lab.traceHash())).toBe(trace);
   await waitForHistory(other);
   expect(await seenAt(other, before.at)).toEqual(before);
-  await expect(ringNode(other, 'n5')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(other, 'n5')).toHaveAttribute('data-state', 'live');
   await expect(other.getByTestId('lab-clock')).toHaveText('0.000 s');
   await other.close();
 });

@@ -9,9 +9,9 @@ import {
   clientTab,
   createLab,
   inPage,
+  networkNode,
   operations,
   putByHand,
-  ringNode,
   runCommand,
   stageView,
   toast,
@@ -246,6 +246,6 @@ test('a tab that is discarded while hidden keeps its branch and its form', { tag
   });
   await page.reload();
   await expect(strip(page).getByLabel('Name of this run')).toHaveValue('what if');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
   await expect(client(page).getByLabel('Key')).toHaveValue('typed');
 });

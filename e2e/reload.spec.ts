@@ -1,18 +1,18 @@
 // A reload preserves the node disks and the cluster state.
 import type { Page } from '@playwright/test';
 import {
-  clickOnRing,
+  clickOnNetwork,
   client,
   createLab,
   inPage,
   liveNodes,
+  networkLink,
+  networkNode,
   nodeRow,
   openPage,
   openQuiet,
   operations,
   putByHand,
-  ringLink,
-  ringNode,
   toast,
 } from './support/lab-page';
 import { expect, test } from './support/test';
@@ -52,19 +52,19 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
   await putByHand(page, 'kept', 'before');
   await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   await inPage(page, (lab) => lab.whenIdle());
-  await clickOnRing(page, ringLink(page, 'n1-n2'));
-  await expect(ringLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
+  await clickOnNetwork(page, networkLink(page, 'n1-n2'));
+  await expect(networkLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
   await inPage(page, (lab) => lab.setLink('n1', 'n5', { loss: 0.25 }));
   await nodeRow(page, 'n5').getByRole('button', { name: 'Crash n5' }).click();
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
   const before = await inPage(page, (lab) => lab.now());
   const startsBefore = new Map(await incarnations(page));
 
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(4);
-  await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
   await inPage(page, (lab) => lab.speed(2));
-  await expect(ringLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
+  await expect(networkLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
   await expect(page.locator('[data-cut=both]')).toHaveCount(1);
   expect(await inPage(page, (lab) => lab.view('links').changed.get('n1>n5')?.link.loss)).toBe(0.25);
   expect(await inPage(page, (lab) => lab.now())).toBeGreaterThanOrEqual(before);
@@ -101,8 +101,8 @@ test('commands issued while paused are persisted immediately and survive a tab c
   await crashed;
   const next = await context.newPage();
   await openPage(next, 4);
-  await expect(ringNode(next, 'n3')).toHaveAttribute('data-state', 'dead');
-  await expect(ringLink(next, 'n1-n2')).toHaveAttribute('data-cut', 'both');
+  await expect(networkNode(next, 'n3')).toHaveAttribute('data-state', 'dead');
+  await expect(networkLink(next, 'n1-n2')).toHaveAttribute('data-cut', 'both');
 });
 
 test('acknowledged writes survive an immediate reload and a closed tab', async ({ page, context }) => {

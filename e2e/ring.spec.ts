@@ -1,16 +1,16 @@
 // The main picture: the nodes' cards, the hash ring, labelled messages, timers and the client's slots.
 import type { Locator } from '@playwright/test';
 import {
-  clickOnRing,
+  clickOnNetwork,
   client,
   clientTab,
   inPage,
   middleOf,
+  networkLink,
+  networkNode,
   nodeRow,
   openQuiet,
   putByHand,
-  ringLink,
-  ringNode,
   runCommand,
   showNodeDetails,
   showTab,
@@ -28,9 +28,9 @@ test.describe('on a touch screen', () => {
     await openQuiet(page);
     const button = (verb: string) => nodeRow(page, 'n3').getByRole('button', { name: `${verb} n3` });
     await button('Crash').tap();
-    await expect(ringNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
+    await expect(networkNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
     await button('Restart').press('Enter');
-    await expect(ringNode(page, 'n3')).toHaveAttribute('data-state', 'live');
+    await expect(networkNode(page, 'n3')).toHaveAttribute('data-state', 'live');
     await expect(button('Crash')).toBeFocused();
     await button('More actions for').click();
     await page.getByRole('menuitem', { name: 'Isolate' }).click();
@@ -57,8 +57,8 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   await inPage(page, (lab) => lab.runFor(45));
   await expect.poll(() => drawnTexts(page)).toEqual(expect.arrayContaining(['hint for n3', 'pen, cup']));
   expect((await drawnTexts(page)).join()).not.toContain('left');
-  await expect(ringNode(page, 'n2')).toHaveAttribute('data-emphasis', 'active');
-  await expect(ringNode(page, 'n5')).not.toHaveAttribute('data-emphasis', 'active');
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-emphasis', 'active');
+  await expect(networkNode(page, 'n5')).not.toHaveAttribute('data-emphasis', 'active');
   await inPage(page, (lab) => lab.runFor(100));
   await expect(slots).toHaveText(['n1✓', 'n4✓', 'n2✓']);
 });
@@ -68,7 +68,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
-  const before = await middleOf(ringNode(page, 'n4'));
+  const before = await middleOf(networkNode(page, 'n4'));
   await inPage(page, async (lab) => {
     await lab.partition([['n1', 'n2']]);
     await lab.client('phone').put('cart:alice', { name: 'Alice', qty: 2, city: 'Oslo' }, { via: 'n1' });
@@ -84,7 +84,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
     ['A', 'B'].map((side) => page.locator(`[data-region="Side ${side}"]`).boundingBox()),
   );
   expect((upper?.y ?? 0) + (upper?.height ?? 0)).toBeLessThan(lower?.y ?? 0);
-  expect((await middleOf(ringNode(page, 'n3'))).y).toBeGreaterThan(lower?.y ?? Number.NaN);
+  expect((await middleOf(networkNode(page, 'n3'))).y).toBeGreaterThan(lower?.y ?? Number.NaN);
 
   const colourOf = (part: Locator) => part.evaluate((element) => getComputedStyle(element).color);
   const [two, three] = await Promise.all(['n1', 'n4'].map((node) => colourOf(page.locator(`[data-replica=${node}]`))));
@@ -96,7 +96,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'heal 6 links' }).click();
-  await expect.poll(async () => (await middleOf(ringNode(page, 'n4'))).x).toBeCloseTo(before.x, -1);
+  await expect.poll(async () => (await middleOf(networkNode(page, 'n4'))).x).toBeCloseTo(before.x, -1);
   await showTab(page, 'Versions');
   expect(await colourOf(page.locator('[data-version] [data-part=label]', { hasText: 'D2' }))).toBe(three);
 });
@@ -180,7 +180,7 @@ test('of 16 nodes, the key’s replicas name its version on their tiles, and the
   await expect(page.getByRole('region', { name: `Values on ${other}` })).toBeVisible();
   const list = page.getByRole('navigation', { name: 'Cluster as a list' });
   await list.getByRole('button', { name: `Crash ${other}`, exact: true }).press('Enter');
-  await expect(ringNode(page, other)).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(page, other)).toHaveAttribute('data-state', 'dead');
 });
 
 test('the small ring beside another view has no cards, and cuts, heals, kills and starts', { tag: '@nightly' }, async ({
@@ -188,21 +188,21 @@ test('the small ring beside another view has no cards, and cuts, heals, kills an
 }) => {
   await openQuiet(page);
   await showTab(page, 'Versions');
-  await clickOnRing(page, ringLink(page, 'n1-n3'));
-  await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
+  await clickOnNetwork(page, networkLink(page, 'n1-n3'));
+  await expect(networkLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
   await page.getByRole('button', { name: 'heal 1 link' }).click();
-  await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'no');
+  await expect(networkLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'no');
   await expect(page.locator('[data-card]')).toHaveCount(0);
   for (const [verb, state] of Object.entries({ Crash: 'dead', Restart: 'live' })) {
-    await clickOnRing(page, ringNode(page, 'n2'));
+    await clickOnNetwork(page, networkNode(page, 'n2'));
     await page.getByRole('menuitem', { name: `${verb} n2` }).click();
-    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', state);
+    await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', state);
   }
 });
 
 test('a link’s tooltip follows a cut and a heal while the pointer is still', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
-  const { x, y } = await middleOf(ringLink(page, 'n1-n2'));
+  const { x, y } = await middleOf(networkLink(page, 'n1-n2'));
   const tooltip = page.getByText(/^(Cut|Heal) n1 ↔ n2$/);
   await page.mouse.move(x, y);
   await expect(tooltip).toHaveText(/^Cut/);
@@ -248,7 +248,7 @@ test('tiles tell an old version from a new one by its place, not only by its col
   await page.setViewportSize({ width: 683, height: 200 });
 
   const placesOn = (node: string) =>
-    ringNode(page, node)
+    networkNode(page, node)
       .locator('[data-held]')
       .evaluateAll((bars) => bars.map((bar) => getComputedStyle(bar).visibility));
   await expect.poll(() => placesOn('n1')).toEqual(['hidden', 'visible']);

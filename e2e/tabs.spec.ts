@@ -3,10 +3,10 @@ import {
   client,
   inPage,
   liveNodes,
+  networkNode,
   openPage,
   operations,
   putByHand,
-  ringNode,
   slowDown,
   toast,
 } from './support/lab-page';
@@ -35,7 +35,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await putByHand(first, 'shared', 'seen');
   await expect(operations(second).last()).toContainText(/put shared .*?ok · 2 acks \(W=2\)/);
   await inPage(first, (lab) => lab.kill('n4'));
-  await expect(ringNode(second, 'n4')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(second, 'n4')).toHaveAttribute('data-state', 'dead');
   const clock = second.getByTestId('lab-clock');
   const seenAt = (await clock.textContent()) ?? '';
   await expect(clock).not.toHaveText(seenAt);
@@ -44,7 +44,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await second.keyboard.press('1');
   await second.keyboard.press('k');
   await expect(toast(second)).toContainText('This tab is read-only: take over to control the cluster.');
-  await expect(ringNode(first, 'n1')).toHaveAttribute('data-state', 'live');
+  await expect(networkNode(first, 'n1')).toHaveAttribute('data-state', 'live');
 
   await second.getByRole('button', { name: 'Take over' }).click();
   await expect(first.getByRole('alert')).toContainText('Another tab has taken over this cluster.');

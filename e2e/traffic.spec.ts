@@ -1,6 +1,6 @@
 // Traffic that is started on the page, and what the Traffic view shows of faults.
 import type { Page } from '@playwright/test';
-import { clickOnRing, inPage, openPage, openQuiet, ringNode, showTab, stageView } from './support/lab-page';
+import { clickOnNetwork, inPage, networkNode, openPage, openQuiet, showTab, stageView } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
@@ -22,7 +22,7 @@ test.describe('on a first visit', () => {
       ['Crash n3', 'With n3 down'],
       ['Restart n3', 'After n3 restarted'],
     ] as const) {
-      await clickOnRing(page, ringNode(page, 'n3'));
+      await clickOnNetwork(page, networkNode(page, 'n3'));
       await page.getByRole('menuitem', { name: item }).click();
       await expect(headline(page)).toContainText(fact);
     }

@@ -7,11 +7,11 @@ import {
   createLab,
   inPage,
   liveNodes,
+  networkNode,
   openPage,
   openQuiet,
   operations,
   putByHand,
-  ringNode,
   runCommand,
   toast,
   waitForWorkspace,
@@ -80,7 +80,7 @@ test('an Undo lasts across a reload, and a second tab watches it and takes it ov
   const next = await context.newPage();
   await next.goto('/');
   await button(next, 'Take over').click();
-  await expect(ringNode(next, 'n3')).toHaveAttribute('data-state', 'dead');
+  await expect(networkNode(next, 'n3')).toHaveAttribute('data-state', 'dead');
   await expect(button(next, 'Undo')).toHaveAttribute('title', /nothing to undo in this tab/);
   await inPage(next, (lab) => lab.speed(2));
   expect(await valuesOf(next, ['stock', 'stokc', 'order:1'])).toEqual([[5], [], ['pen']]);

@@ -74,14 +74,14 @@ export function inPage<Result, Given = undefined>(
 }
 
 export const liveNodes = (page: Page): Locator => page.locator('[data-ring] [data-node][data-state=live]');
-export const ringNode = (page: Page, node: string): Locator => page.locator(`[data-ring] [data-node="${node}"]`);
+export const networkNode = (page: Page, node: string): Locator => page.locator(`[data-ring] [data-node="${node}"]`);
 /** A click on a node's name opens its menu, whereas one on its values shows them whole. */
-export const nodeName = (page: Page, node: string): Locator => ringNode(page, node).getByText(node, { exact: true });
+export const nodeName = (page: Page, node: string): Locator => networkNode(page, node).getByText(node, { exact: true });
 /** Locates a link on the ring by its name, such as `n1-n2` (nodes in configuration order). */
 /** A button in the picture of the network. The list for screen readers has one of the same name, and appears sooner. */
 export const ringButton = (page: Page, name: string): Locator =>
   page.locator('[data-ring]').getByRole('button', { name, exact: true });
-export const ringLink = (page: Page, link: string): Locator => page.locator(`[data-ring] [data-link="${link}"]`);
+export const networkLink = (page: Page, link: string): Locator => page.locator(`[data-ring] [data-link="${link}"]`);
 export const client = (page: Page): Locator => page.getByRole('form', { name: 'Client' });
 export const clientTab = (page: Page, name: string): Locator =>
   page.getByRole('tablist', { name: 'Clients' }).getByRole('tab', { name, exact: true });
@@ -151,14 +151,14 @@ export async function middleOf(drawn: Locator): Promise<{ x: number; y: number }
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-export async function clickOnRing(page: Page, drawn: Locator): Promise<void> {
+export async function clickOnNetwork(page: Page, drawn: Locator): Promise<void> {
   const { x, y } = await middleOf(drawn);
   await page.mouse.click(x, y);
 }
 
 /** Shift-drags a rectangle around the given nodes. */
 export async function lasso(page: Page, nodes: readonly string[]): Promise<void> {
-  const points = await Promise.all(nodes.map((node) => middleOf(ringNode(page, node))));
+  const points = await Promise.all(nodes.map((node) => middleOf(networkNode(page, node))));
   const reach = 60;
   const left = Math.min(...points.map(({ x }) => x)) - reach;
   const right = Math.max(...points.map(({ x }) => x)) + reach;

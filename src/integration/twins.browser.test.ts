@@ -6,7 +6,7 @@ import { sweep } from '#base/testing/sweep.ts';
 import { checkRun, failedVerdicts } from '#simulator/checks/check-registry.ts';
 import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
 import { openWorkerConductor } from '#simulator/lab/conductor-client/worker-conductor.ts';
-import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { injectMessageFaults } from './testing/message-faults';
 import { manyCallers, threePrograms } from './testing/programs';
@@ -38,10 +38,10 @@ async function run(
   name: string,
   config: SettingsInput,
   seed: number,
-  play: (lab: RingLab) => Promise<unknown>,
+  play: (lab: ClusterLab) => Promise<unknown>,
 ): Promise<Run> {
   const options = { name, cluster: { settings: settingsFrom(config), seed, executor } };
-  const lab = await RingLab.open(options, openWorkerConductor);
+  const lab = await ClusterLab.open(options, openWorkerConductor);
   await play(lab);
   const hash = await lab.traceHash();
   const violations = failedVerdicts(checkRun(lab.events())).flatMap((verdict) =>

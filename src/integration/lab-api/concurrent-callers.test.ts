@@ -3,16 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { realClock } from '#simulator/cluster/wall-clock.ts';
 import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
 import { createInProcessExecutor } from '#simulator/lab/conductor-client/in-process.ts';
-import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { settingsFrom } from '#store/protocol/settings.ts';
 import { manyCallers } from '../testing/programs';
 
 /** Creates a lab whose wall clock advances by `msPerRead` on every read, to simulate machine speed. */
-function labAt(msPerRead: number): Promise<RingLab> {
+function labAt(msPerRead: number): Promise<ClusterLab> {
   let clockReads = 0;
   const clock = { ...realClock, nowMs: () => msPerRead * clockReads++ };
   const cluster = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } as const;
-  return RingLab.open({ name: 'lab', cluster }, (options, feed) =>
+  return ClusterLab.open({ name: 'lab', cluster }, (options, feed) =>
     ConductorService.open(options, feed, {
       executorFor: (_cluster, _name, replay) => createInProcessExecutor(replay),
       clock,
@@ -23,7 +23,7 @@ function labAt(msPerRead: number): Promise<RingLab> {
 const FAST = 0;
 const SLOW = 1000;
 
-const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
+const PROGRAMS: Record<string, (lab: ClusterLab) => Promise<unknown>> = {
   'that read and write': manyCallers,
   'beside a run of the clock': (lab) => Promise.all([manyCallers(lab), lab.runFor(2500)]),
   'in a paused lab': async (lab) => {

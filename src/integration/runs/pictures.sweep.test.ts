@@ -26,7 +26,7 @@ import { layOutMerkle } from '#laboratory/views/merkle/merkle-layout.ts';
 import { headlineOf, merkleModel, merkleSubject } from '#laboratory/views/merkle/merkle-model.ts';
 import { levelOf } from '#laboratory/views/merkle/merkle-scene.ts';
 import { messagesModel } from '#laboratory/views/messages/messages-model.ts';
-import { ringModel } from '#laboratory/views/network/scene/ring-model.ts';
+import { networkModel } from '#laboratory/views/network/scene/network-model.ts';
 import { layOutCompaction } from '#laboratory/views/storage/compaction-layout.ts';
 import { CompactionLoader } from '#laboratory/views/storage/compaction-loader.ts';
 import { layOutEngine } from '#laboratory/views/storage/storage-layout.ts';
@@ -127,7 +127,7 @@ interface Reading {
 /** For each view: what its model shows, in the terms of `named`, and what it says. */
 const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | Promise<Reading>> = {
   ring(moment) {
-    return { shows: [`key ${moment.selection.key}`], says: ringModel(moment).request };
+    return { shows: [`key ${moment.selection.key}`], says: networkModel(moment).request };
   },
 
   traffic(moment) {

@@ -7,13 +7,13 @@ import type { ClusterSnapshot } from '#simulator/cluster/conductor/journal/clust
 import { headWrite, type JournalHead, SNAPSHOT_PAGE } from '#simulator/cluster/conductor/journal/journal.ts';
 import { INITIAL_HEAD } from '#simulator/cluster/conductor/journal/journal-pages.ts';
 import type { StartSpec } from '#simulator/cluster/wire/grant.ts';
-import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import type { DiskWrite } from '#store/storage/disk/disk.ts';
 import { Sessions } from '../testing/sessions';
 
 /** Returns the user-visible state of the cluster. */
-function visibleStateOf(lab: RingLab) {
+function visibleStateOf(lab: ClusterLab) {
   const nodes = [...lab.view('nodes').values()];
   const { cut, changed } = lab.view('links');
   return {
@@ -28,7 +28,7 @@ function visibleStateOf(lab: RingLab) {
   };
 }
 
-type Change = (lab: RingLab) => Promise<unknown>;
+type Change = (lab: ClusterLab) => Promise<unknown>;
 
 const CHANGES: Readonly<Record<string, Change>> = {
   'a killed node': (lab) => lab.kill('n3'),
@@ -149,7 +149,7 @@ describe('a lab that crashes at any step', () => {
   const STEPS = ['commit', 'start', 'kill', 'wipe'] as const;
 
   /** Performs a read-modify-write through the given node. */
-  async function put(lab: RingLab, value: number, via: string): Promise<void> {
+  async function put(lab: ClusterLab, value: number, via: string): Promise<void> {
     const { context } = await lab.get('cart');
     const { outcome, reason } = await lab.put('cart', value, { via, ...(context === undefined ? {} : { context }) });
     if (outcome !== 'ok') throw new Error(reason);

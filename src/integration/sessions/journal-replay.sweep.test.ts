@@ -6,7 +6,7 @@ import { randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
 import { evaluateGuarantees } from '#simulator/checks/guarantee-status.ts';
 import { realClock } from '#simulator/cluster/wall-clock.ts';
-import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { replay } from '#simulator/lab/node-lab.ts';
 import { captureRun, parseRun, serialiseRun } from '#simulator/lab/runs/run-file.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
@@ -26,7 +26,7 @@ function countingClock() {
   return { ...realClock, nowMs: () => readings++ / 4 };
 }
 
-const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.resumeAt });
+const seenIn = (lab: ClusterLab) => ({ created: lab.opened.created, at: lab.resumeAt });
 
 /**
  * Asserts that the replay contains each session's original events (`emitted`), up to the next session's start. A

@@ -1,6 +1,6 @@
 // A single step stops in the middle of an instant. A reload must keep the events that this instant has had so far.
 import { expect, it, vi } from 'vitest';
-import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import type { SettingsInput } from '#store/protocol/settings.ts';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
@@ -12,18 +12,18 @@ const SETTINGS: Record<string, SettingsInput> = {
 };
 
 const ENDINGS = {
-  reloaded: (sessions: Sessions, lab: RingLab) => {
+  reloaded: (sessions: Sessions, lab: ClusterLab) => {
     sessions.crash();
     return sessions.resume(undefined, { created: lab.opened.created, at: lab.resumeAt });
   },
-  closed: async (sessions: Sessions, lab: RingLab) => {
+  closed: async (sessions: Sessions, lab: ClusterLab) => {
     await lab.close();
     return sessions.resume();
   },
 };
 
 /** With a fixed latency, the put's first disk write is at the instant at which the get's replies reach n1. */
-async function sendRequests(lab: RingLab): Promise<void> {
+async function sendRequests(lab: ClusterLab): Promise<void> {
   vi.spyOn(console, 'warn').mockReturnValue(); // a paused lab warns about requests that cannot finish
   await lab.pause();
   lab.get('list', { via: 'n1' }).catch(() => undefined); // closing the lab rejects open requests

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { NodeId } from '#base/ids.ts';
 import { openWorkerConductor } from '#simulator/lab/conductor-client/worker-conductor.ts';
-import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { settingsFrom } from '#store/protocol/settings.ts';
 import { listDatabases } from '#store/storage/indexeddb/list-databases.ts';
 
@@ -15,16 +15,16 @@ const CLUSTER = {
   executor: 'workers',
 } as const;
 
-async function reload(lab: RingLab): Promise<RingLab> {
+async function reload(lab: ClusterLab): Promise<ClusterLab> {
   await lab.close();
   const resume = { earlier: undefined, seen: undefined, isUnreadable: false };
-  return RingLab.open({ name: NAME, cluster: { ...CLUSTER, seed: 6 }, resume }, openWorkerConductor);
+  return ClusterLab.open({ name: NAME, cluster: { ...CLUSTER, seed: 6 }, resume }, openWorkerConductor);
 }
 
-const members = (lab: RingLab): NodeId[] => lab.view('ring').members.map(({ id }) => id);
+const members = (lab: ClusterLab): NodeId[] => lab.view('ring').members.map(({ id }) => id);
 
 it('a ring change in progress resumes after a reload (rules 32, 33)', async () => {
-  let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
+  let lab = await ClusterLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
   for (const key of KEYS) await lab.put(key, key);
   const name = await lab.addNode({ capacity: 2 });
   await lab.runFor(25);
@@ -52,7 +52,7 @@ it('a ring change in progress resumes after a reload (rules 32, 33)', async () =
 });
 
 it('a dead node excluded from voting on ring changes stays excluded after a reload (rule 33)', async () => {
-  let lab = await RingLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
+  let lab = await ClusterLab.open({ name: NAME, cluster: CLUSTER }, openWorkerConductor);
   for (const node of ['n1', 'n2']) await lab.kill(node);
   for (const node of ['n1', 'n2']) await lab.replaceNode(node);
   await lab.removeNode('n1');

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
 import { findSiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
-import type { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import type { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
 import { replayWithHistory } from '#simulator/lab/node-lab.ts';
 import { branchOf } from '#simulator/lab/runs/branch.ts';
@@ -13,7 +13,7 @@ import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
 
 /** Runs `act`, reloads, and returns the new lab with the old one's views. */
-async function reloadAfter(act: (lab: RingLab) => Promise<unknown>, restores = true) {
+async function reloadAfter(act: (lab: ClusterLab) => Promise<unknown>, restores = true) {
   const sessions = new Sessions();
   const first = await sessions.create();
   await act(first);
@@ -97,7 +97,7 @@ it.each([
   expect(replayJournal(sessions.journal)[1]).toEqual(lab.events());
 });
 
-it.each<[string, (lab: RingLab) => Promise<unknown>]>([
+it.each<[string, (lab: ClusterLab) => Promise<unknown>]>([
   ['node-crashed', (lab) => lab.kill('n1')],
   ['node-restarted', (lab) => lab.start('n5')],
   ['node-paused', (lab) => lab.pauseNode('n1')],

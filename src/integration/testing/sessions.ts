@@ -10,7 +10,7 @@ import { InProcessExecutor } from '#simulator/cluster/executors/in-process-execu
 import { realClock, type WallClock } from '#simulator/cluster/wall-clock.ts';
 import type { DiskSummary, Executor } from '#simulator/cluster/wire/executor.ts';
 import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
-import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { prepareBoot } from '#store/protocol/boot.ts';
 import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import type { Disk, DiskSession } from '#store/storage/disk/disk.ts';
@@ -60,12 +60,12 @@ export class Sessions {
     });
   }
 
-  create(config: SettingsInput = {}, seed = 1): Promise<RingLab> {
+  create(config: SettingsInput = {}, seed = 1): Promise<ClusterLab> {
     return this.#open({ name: 'sessions', cluster: clusterOf(config, seed) });
   }
 
   /** `earlier` is a cluster saved before journals existed. `seen` is the last lab time that the page displayed. */
-  resume(earlier?: LegacyCluster, seen?: ResumeOptions['seen'], isUnreadable = false): Promise<RingLab> {
+  resume(earlier?: LegacyCluster, seen?: ResumeOptions['seen'], isUnreadable = false): Promise<ClusterLab> {
     const resume = { earlier, seen, isUnreadable };
     return this.#open({ name: 'sessions', cluster: clusterOf({}, 1), resume });
   }
@@ -94,7 +94,7 @@ export class Sessions {
     for (const node of this.disks.keys()) void this.#executor.kill(node);
   }
 
-  #open(options: OpenOptions): Promise<RingLab> {
+  #open(options: OpenOptions): Promise<ClusterLab> {
     const life = { isOver: false };
     this.#life = life;
     const journal: Disk = {
@@ -110,7 +110,7 @@ export class Sessions {
       hasRoomFor: async (contents) => contents.reduce((sum, { length }) => sum + length, 0) <= this.freeBytes,
       clock: this.clock,
     };
-    return RingLab.open(options, (given, feed) => ConductorService.open(given, feed, ports));
+    return ClusterLab.open(options, (given, feed) => ConductorService.open(given, feed, ports));
   }
 
   #crashable<T extends object>(thing: T, life: { readonly isOver: boolean }): T {

@@ -8,8 +8,8 @@ import { useShows } from '../screen/use-screen';
 import { SideColumn } from '../side-column/side-column';
 import { useIsRestoring } from '../state/restoring';
 import { useUiStore } from '../state/ui-store';
+import { NetworkDiagram } from '../views/network-diagram';
 import { MechanismsColumn } from '../views/overview';
-import { RingDiagram } from '../views/ring-diagram';
 import { NarratedStage } from './narrated-stage';
 import { ResizablePanel, useSizesKey } from './resizable-panel';
 import { StagePanel } from './stage-panel';
@@ -19,7 +19,7 @@ export const HistoryBanner = prefetchedComponent(async () => (await import('../p
 export function LabLayout() {
   const storageKey = useSizesKey();
   const isRestoring = useIsRestoring(useLab());
-  const hasSmallRing = useShows('small-ring') && !isRestoring;
+  const hasSmallNetwork = useShows('small-ring') && !isRestoring;
   const hasTitle = useReplay() === 'title';
   const isFolded = useUiStore((ui) => ui.isSideFolded);
   return (
@@ -29,7 +29,7 @@ export function LabLayout() {
         <ResizablePanel storageKey={storageKey}>
           <SideColumn>
             <HistoryBanner />
-            {hasSmallRing && <SmallRing />}
+            {hasSmallNetwork && <SmallNetwork />}
           </SideColumn>
         </ResizablePanel>
       )}
@@ -43,8 +43,8 @@ export function LabLayout() {
   );
 }
 
-/** The ring beside another view, below the guarantees. It gives up height before the story does. */
-export function SmallRing({ canShrink = false }: { readonly canShrink?: boolean }) {
+/** The network beside another view, below the guarantees. It gives up height before the story does. */
+export function SmallNetwork({ canShrink = false }: { readonly canShrink?: boolean }) {
   return (
     <div
       className={`flex h-[min(16rem,34vh)] flex-col border-t border-line ${canShrink ? 'min-h-44' : 'min-h-28 shrink-[100]'}`}
@@ -53,7 +53,7 @@ export function SmallRing({ canShrink = false }: { readonly canShrink?: boolean 
         <GuaranteeSlot />
       </div>
       <section aria-label="Ring" className="min-h-0 flex-1 [container-type:size]">
-        <RingDiagram compact />
+        <NetworkDiagram compact />
       </section>
     </div>
   );

@@ -10,7 +10,7 @@ import { WelcomeCard } from '../help/welcome-card';
 import { useReplay } from '../playback/rerun-playback';
 import { useScreen, useShows } from '../screen/use-screen';
 import { SideColumn } from '../side-column/side-column';
-import { RingDiagram } from '../views/ring-diagram';
+import { NetworkDiagram } from '../views/network-diagram';
 import { HistoryBanner } from './lab-layout';
 import { NarratedStage } from './narrated-stage';
 import { StagePanel } from './stage-panel';
@@ -24,7 +24,7 @@ export function SmallLayout() {
   const isStage = useShows('stage');
   const hasCard = useShows('course-card');
   const hasWelcome = useShows('stage-welcome');
-  const hasSmallRing = useShows('small-ring');
+  const hasSmallNetwork = useShows('small-ring');
   const hasFaults = useShows('fault-controls');
   const hasQuickForm = useShows('quick-form');
   const hasTitle = useReplay() === 'title';
@@ -70,9 +70,9 @@ export function SmallLayout() {
 
   const below = (
     <>
-      {hasSmallRing && (
+      {hasSmallNetwork && (
         <section aria-label="Ring" className="h-[min(12rem,21vh)] shrink-0 border-t border-line [container-type:size]">
-          <RingDiagram compact />
+          <NetworkDiagram compact />
         </section>
       )}
       {form}

@@ -18,7 +18,7 @@ const WatchBar = prefetchedComponent(async () => (await import('../traffic/watch
 const DiskShares = lazyComponent(async () => (await import('#course/page/lessons/disk-shares.tsx')).DiskShares);
 const WhyView = prefetchedComponent(async () => (await import('../why/why-view')).WhyView);
 
-/** Without the history, these views would show no requests, or renumber the versions. The ring takes their place. */
+/** Without the history, these views would show no requests, or renumber the versions. The Overview takes their place. */
 const HISTORY_VIEWS: readonly Stage[] = ['traffic', 'messages', 'versions'];
 
 /** If `only` is set, the stage always shows that view. */

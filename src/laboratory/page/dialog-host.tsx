@@ -13,7 +13,7 @@ import { HelpDialog } from '../help/help-dialog';
 import { AddNodeDialog } from '../membership/add-node-dialog';
 import { RemoveNodeDialog } from '../membership/remove-node-dialog';
 import { PlacementDialog } from '../placement/placement-dialog';
-import { WhatIfDialog } from '../quorum-calculator/what-if-dialog';
+import { CalculatorDialog } from '../quorum-calculator/calculator-dialog';
 import { ResolveDialog } from '../resolve/resolve-dialog';
 import { SavedRunsDialog } from '../saved-runs/saved-runs-dialog';
 import { NewClusterDialog } from '../settings/new-cluster-dialog';
@@ -38,7 +38,7 @@ const DIALOGS = {
   cut: CutLinkDialog,
   partition: PartitionDialog,
   glossary: GlossaryDialog,
-  'what-if': WhatIfDialog,
+  'what-if': CalculatorDialog,
   placement: PlacementDialog,
   'make-lesson': LessonEditorDialog,
   resolve: ResolveDialog,

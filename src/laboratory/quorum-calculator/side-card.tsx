@@ -2,10 +2,10 @@
 
 import { Check, CircleSlash, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Availability, KeyGroup, Side } from '#simulator/analysis/what-if/partition-availability.ts';
+import type { Availability, KeyGroup, Side } from '#simulator/analysis/quorum-calculator/partition-availability.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { GlossaryText } from '../components/glossary-text';
-import { percentText, responseCountText } from './what-if-text';
+import { percentText, responseCountText } from './calculator-text';
 
 const MAX_KEYS = 3;
 

@@ -9,7 +9,7 @@ import { Announced } from '../announcer/announced';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { GlossaryText } from '../components/glossary-text';
 import { durationText } from '../format/numbers';
-import { describeFreshness, percentText } from './what-if-text';
+import { describeFreshness, percentText } from './calculator-text';
 
 const WIDTH = 280;
 const HEIGHT = 96;

@@ -94,7 +94,7 @@ export type ControlPart =
   | 'remedy-buttons'
   | 'debug-button';
 
-export type RingPart =
+export type NetworkPart =
   | 'mechanisms'
   | 'mechanisms-column'
   | 'small-ring'
@@ -108,4 +108,4 @@ export type RingPart =
   | 'user-text';
 
 /** A part that `screenOf` shows or leaves out. */
-export type PagePart = FramePart | ControlPart | RingPart;
+export type PagePart = FramePart | ControlPart | NetworkPart;

@@ -20,7 +20,7 @@ import {
   shownExerciseOf,
   shownLessonOf,
 } from '#course/page/session/session.ts';
-import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from './parts';
+import type { ControlPart, DiagramPart, ExercisePart, FramePart, NetworkPart, PagePart } from './parts';
 
 export type ScreenSize = 'desk' | 'tablet' | 'phone';
 
@@ -95,7 +95,7 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     isLow: viewport.isLow,
     starting: startingPageOf(situation),
     hasLargeType: situation.isPresenting,
-    shows: { ...frameParts(situation, layout), ...controlParts(situation, layout), ...ringParts(situation, layout) },
+    shows: { ...frameParts(situation, layout), ...controlParts(situation, layout), ...networkParts(situation, layout) },
     stages: stagesOf(situation),
     hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
     awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
@@ -132,7 +132,7 @@ function situationOf(session: Session, viewport: Viewport): Situation {
 
 function layoutOf({ lesson, task, size, isPresenting, hidesStudentText }: Situation): Layout {
   if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
-  // Only the ring is free of what students typed, and so are lessons, which run their own cluster.
+  // Only the network is free of what students typed, and so are lessons, which run their own cluster.
   if (hidesStudentText && lesson === undefined) return 'ring-only';
   if (size === 'phone') return 'small';
   if (task !== undefined) return 'exercise';
@@ -235,11 +235,11 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
   };
 }
 
-/** Storage has buttons for the node that it draws. So has the ring, unless a low window leaves its cards no room. */
+/** Storage has buttons for the node that it draws. So has the network, unless a low window leaves its cards no room. */
 const hasFaultControls = ({ task, stage, isLow }: Situation): boolean =>
   Boolean(task?.exercise.actions.length) && stage !== 'storage' && (stage !== 'ring' || isLow);
 
-function ringParts(situation: Situation, layout: Layout): Record<RingPart, boolean> {
+function networkParts(situation: Situation, layout: Layout): Record<NetworkPart, boolean> {
   const { stage, isWatching } = situation;
   const isTraffic = stage === 'traffic';
   const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.isCourseRun;
@@ -254,7 +254,7 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
   return {
     mechanisms: isLaboratory || isDemo,
     'mechanisms-column': isLaboratory && isDesk && stage === 'ring',
-    'small-ring': hasRoomForSmallRing(situation, layout),
+    'small-ring': hasRoomForSmallNetwork(situation, layout),
     'ring-toolbar': !isWatching && !isPictureOnly && !situation.isRecording && !hasFaultControls(situation),
     'small-ring-toolbar': isTraffic,
     'traffic-button': (situation.lesson ?? situation.task) === undefined,
@@ -270,7 +270,7 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
 const isBeforeAnswer = ({ phase, step, story, answers }: ActiveLesson): boolean =>
   phase === 'asking' || (story.steps[step + 1]?.ask !== undefined && !answers.has(step + 1));
 
-function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
+function hasRoomForSmallNetwork(situation: Situation, layout: Layout): boolean {
   const { stage, size, isStageTab, hasSelectedRequest } = situation;
 
   if (layout === 'small')

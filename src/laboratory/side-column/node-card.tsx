@@ -22,7 +22,7 @@ import {
 import { useUiStore } from '../state/ui-store';
 import { WholeValues } from '../views/network/cards/card-chips';
 import { nodeStatus } from '../views/network/scene/node-status';
-import { useRingModel } from '../views/network/scene/use-ring-model';
+import { useNetworkModel } from '../views/network/scene/use-network-model';
 import { utilisationOf } from '../views/network/scene/utilisation';
 import { DetailCard, WrappedText } from './detail-card';
 
@@ -34,7 +34,7 @@ export function NodeCard() {
   const canAct = useCanAct();
   const node = useUiStore((ui) => ui.selectedNode);
   const select = useUiStore((ui) => ui.select);
-  const { key, isNamed } = useRingModel(view);
+  const { key, isNamed } = useNetworkModel(view);
   const state = node === undefined ? undefined : view.nodes.get(node);
   if (node === undefined || state === undefined) return null;
 

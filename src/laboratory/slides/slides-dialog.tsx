@@ -17,8 +17,8 @@ import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from '../image-
 import { OnSlide } from '../screen/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
+import { NetworkDiagram } from '../views/network-diagram';
 import { Overview } from '../views/overview';
-import { RingDiagram } from '../views/ring-diagram';
 import { StageView } from '../views/stage-view';
 import { compactionsOf } from '../views/storage/compaction-loader';
 import { useKeyModel } from '../views/versions/use-key-model';
@@ -154,7 +154,7 @@ const CANVAS_CLASS =
 
 function SlidePicture({ slide, stage, figure }: PlannedPage) {
   if (slide.kind === 'versions') return <Graph name={slide.key} />;
-  if (slide.kind === 'ring') return <RingDiagram enlarged />;
+  if (slide.kind === 'ring') return <NetworkDiagram enlarged />;
   return stage === 'ring' ? <Overview figure={figure} /> : <StageView stage={stage} />;
 }
 

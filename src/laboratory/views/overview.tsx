@@ -14,7 +14,7 @@ import { useFollowedFigure } from './common/use-figure';
 import { useTheme } from './common/use-theme';
 import type { MechanismsShape } from './mechanisms/mechanisms';
 import { useHasLargeRing } from './network/scene/large-ring';
-import { RingDiagram } from './ring-diagram';
+import { NetworkDiagram } from './network-diagram';
 
 const Mechanisms = prefetchedComponent(async () => (await import('./mechanisms/mechanisms')).Mechanisms);
 const OpenFigure = prefetchedComponent(async () => (await import('./mechanisms/open-figure')).OpenFigure);
@@ -89,7 +89,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   return (
     <div ref={frame} className={`relative flex size-full min-h-0 ${isBelow ? 'flex-col' : ''}`}>
       <div className={`min-h-0 min-w-0 flex-1 [container-type:size] ${isCovered ? 'invisible' : ''}`}>
-        {size && <RingDiagram />}
+        {size && <NetworkDiagram />}
       </div>
       {slot !== undefined && (
         <div data-figures={shape ? undefined : ''} className={`flex shrink-0 border-line bg-panel ${SLOTS[slot]}`}>

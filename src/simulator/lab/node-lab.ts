@@ -9,7 +9,7 @@ import { parseExecutor, parseSeed } from './api/arguments';
 import type { CreateOptions, ObservableLab } from './api/lab-api';
 import { ConductorService } from './conductor-client/conductor-service';
 import { createInProcessExecutor } from './conductor-client/in-process';
-import { RingLab } from './facade/ring-lab';
+import { ClusterLab } from './facade/cluster-lab';
 import { endOfRun, type Run } from './runs/run-file';
 import { rejectMisplacedOptions, warnOnSetupOptions } from './warnings/warnings';
 
@@ -47,7 +47,7 @@ export async function replay(run: Run, { withHistory = false, onOpen }: ReplayOp
 export const replayWithHistory = (run: Run): Promise<ObservableLab> => replay(run, { withHistory: true });
 
 /** Returns a lab at the start of the run's last session. It applies the run's commands as its clock advances. */
-const openReplay = ({ settings, seed, commands, sessions }: Run, withHistory = false): Promise<RingLab> =>
+const openReplay = ({ settings, seed, commands, sessions }: Run, withHistory = false): Promise<ClusterLab> =>
   openInProcessLab({
     name: 'lab',
     cluster: { settings, seed, executor: 'in-process' },
@@ -56,8 +56,8 @@ const openReplay = ({ settings, seed, commands, sessions }: Run, withHistory = f
     ...(sessions === undefined ? {} : { sessions }),
   });
 
-const openInProcessLab = (options: OpenOptions): Promise<RingLab> =>
-  RingLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>
+const openInProcessLab = (options: OpenOptions): Promise<ClusterLab> =>
+  ClusterLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>
     ConductorService.open(given, feed, {
       executorFor: (_cluster, _name, replay) => createInProcessExecutor(replay),
       clock: realClock,

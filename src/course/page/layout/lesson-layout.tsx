@@ -15,7 +15,7 @@ import { SelectionCards } from '#laboratory/side-column/side-column.tsx';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { SelectedRequest } from '#laboratory/story/request-line.tsx';
 import { StoryList } from '#laboratory/story/story-list.tsx';
-import { RingDiagram } from '#laboratory/views/ring-diagram.tsx';
+import { NetworkDiagram } from '#laboratory/views/network-diagram.tsx';
 import { StageView } from '#laboratory/views/stage-view.tsx';
 import { CaptionAnnouncer, LessonCaption } from '../lessons/lesson-caption';
 import { LessonStage } from '../lessons/lesson-stage';
@@ -200,7 +200,7 @@ function LessonPanels({ scene, hasRing }: { readonly scene: Scene; readonly hasR
       )}
       {panels.includes('ring') && hasRing && !needsNodeCards(scene) && (
         <section aria-label="Ring" className="max-h-74 min-h-44 flex-1 border-t border-line [container-type:size]">
-          <RingDiagram compact />
+          <NetworkDiagram compact />
         </section>
       )}
       {panels.includes('client') && (
@@ -213,7 +213,7 @@ function LessonPanels({ scene, hasRing }: { readonly scene: Scene; readonly hasR
       )}
       {needsNodeCards(scene) && (
         <div className="h-100 shrink-0 border-t border-line bg-stage">
-          <RingDiagram />
+          <NetworkDiagram />
         </div>
       )}
       {needsMessages(scene) && (

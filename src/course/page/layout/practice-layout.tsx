@@ -1,6 +1,6 @@
 // Layout of a finished lesson on a desktop or tablet. Its text heads the side column, or on a tablet the page.
 
-import { SmallRing } from '#laboratory/layout/lab-layout.tsx';
+import { SmallNetwork } from '#laboratory/layout/lab-layout.tsx';
 import { NarratedStage } from '#laboratory/layout/narrated-stage.tsx';
 import { StagePanel } from '#laboratory/layout/stage-panel.tsx';
 import { HistoryBanner } from '#laboratory/player/history-banner.tsx';
@@ -10,9 +10,9 @@ import { CourseCard } from './course-card';
 
 export function PracticeLayout() {
   const hasColumn = useScreen(({ size }) => size === 'desk');
-  const hasSmallRing = useShows('small-ring');
+  const hasSmallNetwork = useShows('small-ring');
   const side = <SideColumn />;
-  const heightAboveForm = hasSmallRing ? 'max-h-[46%]' : 'max-h-[55%]';
+  const heightAboveForm = hasSmallNetwork ? 'max-h-[46%]' : 'max-h-[55%]';
 
   return (
     <div className={`flex h-full ${hasColumn ? '' : 'flex-col'}`}>
@@ -23,11 +23,11 @@ export function PracticeLayout() {
       >
         <CourseCard className={hasColumn ? `course-column ${heightAboveForm}` : 'max-h-[40%]'} />
         {hasColumn && (
-          <div className={`flex-1 border-t border-line ${hasSmallRing ? 'min-h-36 basis-72' : 'min-h-72 basis-0'}`}>
+          <div className={`flex-1 border-t border-line ${hasSmallNetwork ? 'min-h-36 basis-72' : 'min-h-72 basis-0'}`}>
             {side}
           </div>
         )}
-        {hasSmallRing && <SmallRing canShrink />}
+        {hasSmallNetwork && <SmallNetwork canShrink />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <NarratedStage below={<HistoryBanner />}>

@@ -6,7 +6,7 @@ import { useActions, useLab, useView } from '#laboratory/context/lab-context.tsx
 import { playbackOf } from '#laboratory/playback/store.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { StoryList } from '#laboratory/story/story-list.tsx';
-import { RingDiagram } from '#laboratory/views/ring-diagram.tsx';
+import { NetworkDiagram } from '#laboratory/views/network-diagram.tsx';
 import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../formulas/busiest-day';
 import type { ActiveLesson } from '../session/active-lesson';
 
@@ -56,7 +56,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
         </div>
         {!isNarrow && (
           <div className="flex min-w-0 flex-1 flex-col [container-type:size]">
-            <RingDiagram />
+            <NetworkDiagram />
           </div>
         )}
       </div>

@@ -5,7 +5,7 @@ import type { LabTime } from '#base/ids.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
 import type { DiagramPart } from '#laboratory/screen/parts.ts';
 import { useHiddenParts } from '#laboratory/screen/use-screen.ts';
-import { RingDiagram } from '#laboratory/views/ring-diagram.tsx';
+import { NetworkDiagram } from '#laboratory/views/network-diagram.tsx';
 import { BusyNodes } from '#laboratory/views/traffic/busy-nodes.tsx';
 import { MarkCard } from '#laboratory/views/traffic/mark-card.tsx';
 import { absentKinds, MarkLegend } from '#laboratory/views/traffic/mark-legend.tsx';
@@ -55,7 +55,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
           aria-label="Ring"
           className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size]"
         >
-          <RingDiagram compact />
+          <NetworkDiagram compact />
         </section>
       </div>
       <TrafficPlot

@@ -2,7 +2,7 @@
 
 import { ConductorService } from '#simulator/lab/conductor-client/conductor-service.ts';
 import { createInProcessExecutor } from '#simulator/lab/conductor-client/in-process.ts';
-import { RingLab } from '#simulator/lab/facade/ring-lab.ts';
+import { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { currentNodes } from '../../context/nodes';
 import { viewAt } from '../../state/view-at';
@@ -69,7 +69,7 @@ export type SimulatedPage = Awaited<ReturnType<typeof openSimulatedPage>>;
 export async function openSimulatedPage(config: object = {}, seed = 1, showError = rethrow) {
   const { clock, pass } = simulatedClock();
   const cluster = { settings: (await create(config)).config, seed, executor: 'in-process' } as const;
-  const lab = await RingLab.open({ name: 'lab', cluster }, (given, feed) =>
+  const lab = await ClusterLab.open({ name: 'lab', cluster }, (given, feed) =>
     ConductorService.open(given, feed, { executorFor: () => createInProcessExecutor(), clock }),
   );
 

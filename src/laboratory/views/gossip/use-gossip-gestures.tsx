@@ -6,11 +6,11 @@ import { useCanAct } from '../../context/page-context';
 import { useAllows, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
+import { NetworkTooltip } from '../network/controls/network-tooltip';
 import { NodeContextMenu } from '../network/controls/node-context-menu';
-import { linkAt, type Target } from '../network/controls/ring-targets';
-import { RingTooltip } from '../network/controls/ring-tooltip';
-import { useRingGestures } from '../network/controls/use-ring-gestures';
-import { GestureStroke } from '../network/ring-overlays';
+import { linkAt, type Target } from '../network/controls/pointer-targets';
+import { useNetworkGestures } from '../network/controls/use-network-gestures';
+import { GestureStroke } from '../network/network-overlays';
 import { cutDirection, type ShownLink } from '../network/scene/link-lines';
 import { centreOf, distanceToBox } from '../picture/geometry/label-placement';
 import type { Point } from '../picture/geometry/ring-geometry';
@@ -83,7 +83,7 @@ export function useGossipGestures(fitted: Fitted<GossipLayout>, nodes: readonly 
     if (menu !== undefined) void toggleNode(menu.node);
   };
 
-  const { handlers, hovered, stroke, meaning } = useRingGestures({
+  const { handlers, hovered, stroke, meaning } = useNetworkGestures({
     links,
     points,
     canCut,
@@ -99,7 +99,7 @@ export function useGossipGestures(fitted: Fitted<GossipLayout>, nodes: readonly 
   const overlays = (
     <div ref={layer} className="contents">
       {stroke && <GestureStroke stroke={stroke} loop={meaning?.kind === 'lasso'} />}
-      {tooltip && tooltipAt && <RingTooltip about={tooltip} at={tooltipAt} layout={size} {...{ boxes, scale }} />}
+      {tooltip && tooltipAt && <NetworkTooltip about={tooltip} at={tooltipAt} layout={size} {...{ boxes, scale }} />}
       {menu && canAct && (
         <NodeContextMenu key={menu.node} {...menu} hasDialogs={hasDialogs} hasDetails={false} onClose={closeMenu} />
       )}

@@ -10,11 +10,11 @@ import { useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { NetworkHeader } from '../network/controls/network-header';
-import { RingToolbar } from '../network/controls/ring-toolbar';
+import { NetworkToolbar } from '../network/controls/network-toolbar';
 import { layoutStage } from '../network/layout/stage-layout';
-import { RingLayers } from '../network/ring-layers';
-import { type RingFrame, useRingFrame } from '../network/scene/use-ring-frame';
-import { type RingScene, useRingScene } from '../network/scene/use-ring-scene';
+import { NetworkLayers } from '../network/network-layers';
+import { type NetworkFrame, useNetworkFrame } from '../network/scene/use-network-frame';
+import { type NetworkScene, useNetworkScene } from '../network/scene/use-network-scene';
 import { useStableValue } from '../picture/use-stable-value';
 import { useGrouping } from './cell-groups';
 import { type KeyNodes, keyPicture, transferPicture } from './cluster-picture';
@@ -36,8 +36,8 @@ interface GridDiagramProps {
 
 export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const { view } = useView();
-  const frame = useRingFrame(size, view, isCompact, isEnlarged);
-  const scene = useRingScene(frame, view);
+  const frame = useNetworkFrame(size, view, isCompact, isEnlarged);
+  const scene = useNetworkScene(frame, view);
   const grouping = useGrouping(view);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
 
@@ -53,7 +53,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const isMoving = moves !== undefined && (scene.transfers !== undefined || isAfterChange);
   const picture = isMoving ? transferPicture(grouping.nodes, view, moves) : keyPicture(grouping.nodes, view, key);
 
-  const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} />;
+  const toolbar = hasToolbar && <NetworkToolbar {...{ frame, scene, view }} />;
   const header = <NetworkHeader {...{ frame, scene, view, toolbar }} hasTitle={false} />;
   if (isCompact)
     return (
@@ -68,7 +68,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   if (frame.mode === 'heat')
     return (
       <>
-        <RingLayers frame={frame} scene={{ ...scene, heat: computeHeatSlices(frame.ring, view) }} view={view} />
+        <NetworkLayers frame={frame} scene={{ ...scene, heat: computeHeatSlices(frame.ring, view) }} view={view} />
         {header}
       </>
     );
@@ -104,7 +104,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
 /** So many of the key's clients keep a card to dock at. */
 const MAX_ENTRY_NODES = 2;
 
-function keyNodesOf({ selectedKey, request }: RingScene, view: ClusterView): KeyNodes | undefined {
+function keyNodesOf({ selectedKey, request }: NetworkScene, view: ClusterView): KeyNodes | undefined {
   if (selectedKey === undefined) return undefined;
 
   const { name, isNamed, replicas } = selectedKey;
@@ -128,8 +128,8 @@ function keyNodesOf({ selectedKey, request }: RingScene, view: ClusterView): Key
 interface KeyCardsProps {
   /** REQUIRES: the same array while its nodes are the same. */
   readonly hosts: readonly NodeId[];
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
+  readonly frame: NetworkFrame;
+  readonly scene: NetworkScene;
   readonly view: ClusterView;
 }
 
@@ -144,7 +144,7 @@ function KeyCards(props: KeyCardsProps) {
 
 function SizedCards({ size, hosts, frame, scene, view }: KeyCardsProps & { readonly size: Size }) {
   const textScale = useTheme().scale;
-  const cardsFrame = useMemo((): RingFrame => {
+  const cardsFrame = useMemo((): NetworkFrame => {
     const parts = { ring: 'none', toolbar: 'none', hasClients: true, hasTitle: false } as const;
     const stage = layoutStage({ ...size, ...parts, textScale, isPair: false, isCompact: false });
     return { ...frame, hosts, stage: { ...stage, fontPx: frame.stage.fontPx }, layout: stage.ring };
@@ -153,7 +153,7 @@ function SizedCards({ size, hosts, frame, scene, view }: KeyCardsProps & { reado
   // The grid shows the transfers, and its headline names the key.
   const selectedKey = scene.selectedKey && { ...scene.selectedKey, isNamed: false };
   return (
-    <RingLayers
+    <NetworkLayers
       frame={cardsFrame}
       scene={{ ...scene, selectedKey, transfers: undefined }}
       view={viewAmong(hosts, view)}

@@ -9,7 +9,7 @@ import { useCanAct } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, drawAndRecord, pointerPosition } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
-import { hasControls, useLessonStepScene } from '../network/scene/use-ring-frame';
+import { hasControls, useLessonStepScene } from '../network/scene/use-network-frame';
 import { distance, type Point } from '../picture/geometry/ring-geometry';
 import { useStableValue } from '../picture/use-stable-value';
 import type { Grouping } from './cell-groups';

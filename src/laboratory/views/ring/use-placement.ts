@@ -12,7 +12,7 @@ import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { OnSlide, useHiddenParts, useScreen, useShows } from '../../screen/use-screen';
 import { useProbe } from '../common/pointed-node';
-import { useRingModel } from '../network/scene/use-ring-model';
+import { useNetworkModel } from '../network/scene/use-network-model';
 import { TOKEN_NOUNS } from '../picture/geometry/token-text';
 import { useStableValue } from '../picture/use-stable-value';
 import type { WalkModel } from './walk/bead-ring';
@@ -50,7 +50,7 @@ const MAX_KEY_CHARACTERS = 18;
 export function usePlacement(): PlacementModel {
   const { config } = useLab();
   const { view } = useQuietView();
-  const { key, isNamed, followed, timed } = useRingModel(view);
+  const { key, isNamed, followed, timed } = useNetworkModel(view);
   const hidden = useHiddenParts();
   const { changes } = view.ring;
   const ring = useMemo(() => ringOf(config, changes), [config, changes]);

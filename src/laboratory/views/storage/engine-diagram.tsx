@@ -9,7 +9,7 @@ import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/subject';
-import { useLessonStepScene } from '../network/scene/use-ring-frame';
+import { useLessonStepScene } from '../network/scene/use-network-frame';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { moving, useSteps } from '../picture/picture-motion';
 import { EngineCard, type EngineProps } from './engine-card';

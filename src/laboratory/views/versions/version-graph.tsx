@@ -12,7 +12,7 @@ import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
-import { useLessonStepScene } from '../network/scene/use-ring-frame';
+import { useLessonStepScene } from '../network/scene/use-network-frame';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';

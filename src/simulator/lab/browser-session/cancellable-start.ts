@@ -2,15 +2,15 @@
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { takeConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 
 /** If `control` aborts before the nodes have started, rejects with LabError `closed` and does not call `closeOld`. */
 export async function startBeforeClosing(
   options: OpenOptions,
   control: StartControl,
   closeOld: () => Promise<void>,
-): Promise<RingLab> {
-  const lab = await RingLab.open({ ...options, transient: true }, (given, feed) =>
+): Promise<ClusterLab> {
+  const lab = await ClusterLab.open({ ...options, transient: true }, (given, feed) =>
     openWorkerConductor(given, feed, control),
   );
 

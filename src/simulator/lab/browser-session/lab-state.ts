@@ -7,7 +7,7 @@ import type { RewindSource } from '../../cluster/conductor/conductor-api';
 import { packDiskCopy } from '../../cluster/conductor/journal/initial-disks';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import type { ObservableLab } from '../api/lab-api';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 import { checkJournal } from '../runs/command-schema';
 import { workOf, workOfRun } from '../runs/replay-work';
 import { captureStoppedRun, PROTOCOL_REVISION, type Run, withoutLastCommands } from '../runs/run-file';
@@ -31,7 +31,7 @@ export async function rewindSourceOf(lab: ObservableLab): Promise<RewindSource> 
   const { unsaved } = lab.status();
   if (unsaved !== undefined) throw new LabError('no-room', `The cluster’s journal cannot be written. ${unsaved}`);
 
-  const source = lab instanceof RingLab ? await lab.rewindSource() : undefined;
+  const source = lab instanceof ClusterLab ? await lab.rewindSource() : undefined;
   if (source !== undefined) return source;
   throw new LabError(
     'run-goes-on',
@@ -113,4 +113,4 @@ const valueBytesOf = ({ command }: LoggedCommand): number =>
 
 /** Rejects the lab's commands, a program's too, with this message. Returns a function that allows them again. */
 export const refuseCommands = (lab: ObservableLab, message: string): (() => void) =>
-  lab instanceof RingLab ? lab.restrictCommands(() => message) : () => undefined;
+  lab instanceof ClusterLab ? lab.restrictCommands(() => message) : () => undefined;

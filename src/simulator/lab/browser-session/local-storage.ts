@@ -3,7 +3,7 @@
 
 import { labTime } from '#base/ids.ts';
 import type { ResumeOptions } from '../../cluster/conductor/conductor-api';
-import type { RingLab } from '../facade/ring-lab';
+import type { ClusterLab } from '../facade/cluster-lab';
 import { parseLegacyRecord } from './legacy-record';
 
 const legacyRecordKey = (name: string): string => `ringside/${name}`;
@@ -32,7 +32,7 @@ export function removeLegacyRecord(name: string): void {
   }
 }
 
-export function saveClock(name: string, lab: RingLab): void {
+export function saveClock(name: string, lab: ClusterLab): void {
   try {
     localStorage.setItem(clockKey(name), `${lab.opened.created} ${lab.resumeAt}`);
   } catch {

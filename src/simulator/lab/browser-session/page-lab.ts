@@ -11,7 +11,7 @@ import { parseExecutor, parseSeed } from '../api/arguments';
 import type { CreateOptions, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 import { FEW_TOKENS } from '../settings/page-tokens';
 import { announceRewind, relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
@@ -62,7 +62,7 @@ const TAKEN_OVER = 'Another tab has taken over this cluster. Reload this page to
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => realClock.after(ms, resolve));
 
 interface OwnedLab {
-  readonly lab: RingLab;
+  readonly lab: ClusterLab;
   /** The stored cluster's name. Undefined for a stand-in, which stores nothing. */
   readonly name: string | undefined;
   /** Why a stand-in runs, unless the user chose it. */
@@ -201,16 +201,16 @@ export function openStandIn(config = FIRST_CLUSTER, seed = DEFAULT_SEED): Promis
   });
 }
 
-async function replaceWithStandIn(config: SettingsInput, seed: number, reason?: string): Promise<RingLab> {
+async function replaceWithStandIn(config: SettingsInput, seed: number, reason?: string): Promise<ClusterLab> {
   const cluster = { settings: settingsFrom(config, 'in-process'), seed, executor: 'in-process' } as const;
-  const lab = await RingLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
+  const lab = await ClusterLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
 
   await closeOwnedLab(REPLACED);
   return ownStandIn(lab, reason);
 }
 
 /** Releases the stored cluster, so that another tab can open it. */
-function ownStandIn(lab: RingLab, standInReason?: string): RingLab {
+function ownStandIn(lab: ClusterLab, standInReason?: string): ClusterLab {
   lock?.lock.release();
   lock = undefined;
 
@@ -234,7 +234,7 @@ export interface Rewound {
 }
 
 /** Closes `old`, and commits the rewind that `lab` has prepared. Rejects with a LabError if `old` is no longer open. */
-export function replaceWithRewound(old: RingLab, lab: RingLab): Promise<Rewound> {
+export function replaceWithRewound(old: ClusterLab, lab: ClusterLab): Promise<Rewound> {
   return inTurn(async () => {
     if (old.status().phase === 'closed') {
       await lab.close();
@@ -259,8 +259,8 @@ export function replaceWithRewound(old: RingLab, lab: RingLab): Promise<Rewound>
 
 async function commitOrResume(
   name: string,
-  old: RingLab,
-  lab: RingLab,
+  old: ClusterLab,
+  lab: ClusterLab,
   startHistory: () => () => void,
 ): Promise<Rewound> {
   try {
@@ -277,7 +277,7 @@ async function commitOrResume(
 }
 
 /** The old lab is closed already, so the page gets a Simulation if the stored cluster does not open. */
-async function resumeOrStandIn(name: string): Promise<RingLab> {
+async function resumeOrStandIn(name: string): Promise<ClusterLab> {
   const paused: Playback = { speed: 'auto', isPaused: true };
   try {
     if (lock?.name !== name) throw new LabError('taken', TAKEN_OVER);
@@ -336,7 +336,7 @@ async function replaceLab(
   preloadConductorWorker(); // load the new worker while the old cluster shuts down
   const opening = { name, cluster: { settings, seed, executor } };
   const closeOld = () => closeOwnedLab(REPLACED);
-  let started: RingLab | undefined;
+  let started: ClusterLab | undefined;
   if (control === undefined || executor === 'workers') await closeOld();
   else started = await (await import('./cancellable-start')).startBeforeClosing(opening, control, closeOld);
   const lab = await openOwnedLab(opening, started);
@@ -386,29 +386,29 @@ async function handleLockLost(name: string): Promise<void> {
   });
 }
 
-async function startPlayback(lab: RingLab, { speed, isPaused }: Playback): Promise<RingLab> {
+async function startPlayback(lab: ClusterLab, { speed, isPaused }: Playback): Promise<ClusterLab> {
   await lab.speed(speed);
   await (isPaused ? lab.pause() : lab.play());
   return lab;
 }
 
 /** Resolves to a stand-in if the stored cluster must be left alone. */
-async function resumeSavedCluster(name: string, playback = AUTOPLAY): Promise<RingLab> {
+async function resumeSavedCluster(name: string, playback = AUTOPLAY): Promise<ClusterLab> {
   const settings = settingsFrom(FIRST_CLUSTER, 'workers');
   const cluster = { settings, seed: DEFAULT_SEED, executor: 'workers' } as const;
   const lab = await openOwnedLab({ name, cluster, resume: loadResumeState(name) });
   return startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
 }
 
-async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<RingLab> {
-  const lab = started ?? (await RingLab.open(options, openWorkerConductor));
+async function openOwnedLab(options: OpenOptions, started?: ClusterLab): Promise<ClusterLab> {
+  const lab = started ?? (await ClusterLab.open(options, openWorkerConductor));
   if (lab.opened.standInReason !== undefined) return ownStandIn(lab, lab.opened.standInReason);
 
   removeLegacyRecord(options.name);
   return own(options.name, lab, restoreHistory(lab));
 }
 
-function own(name: string, lab: RingLab, cancelRestore: () => void): RingLab {
+function own(name: string, lab: ClusterLab, cancelRestore: () => void): ClusterLab {
   const offRelay = relayLab(name, lab);
   const offHidden = onPageHidden(() => saveClock(name, lab));
   // A tab that crashes is not hidden first, and a response writes nothing to the disks.

@@ -7,7 +7,7 @@ import type { Command } from '../../cluster/conductor/commands/command';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 import { isQuickOnWorkers, labTimeReachedText, longWorkWarning, workOfRun } from '../runs/replay-work';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
 import { ReplayProgress, SETTLED_AFTER_US } from './replay-progress';
@@ -76,7 +76,7 @@ export async function openPageRun(
 }
 
 function replayUntilReady(
-  lab: RingLab,
+  lab: ClusterLab,
   run: Run,
   opensEarly: boolean,
   onProgress: PageRunOptions['onProgress'],
@@ -108,7 +108,7 @@ function replayUntilReady(
   });
 }
 
-type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: RingLab };
+type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: ClusterLab };
 
 /**
  * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is too
@@ -138,7 +138,7 @@ async function openLab(run: Run, name: string, executor: ExecutorName, leave: ()
     ...(sessions === undefined ? {} : { sessions }),
   };
   try {
-    const lab = await RingLab.open(options, openWorkerConductor);
+    const lab = await ClusterLab.open(options, openWorkerConductor);
     const close = async (): Promise<void> => {
       await lab.close();
       await leave();

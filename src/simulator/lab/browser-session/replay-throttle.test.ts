@@ -5,7 +5,7 @@ import { isRoutine } from '../../trace/events/routine';
 import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
 import { ConductorService } from '../conductor-client/conductor-service';
 import { createInProcessExecutor } from '../conductor-client/in-process';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 import { create } from '../node-lab';
 import { ReplayThrottle } from './replay-throttle';
 
@@ -17,7 +17,7 @@ async function replayTraffic() {
   const recorded = await create();
   await recorded.startLoad({ perSecond: 8, trace: 'all', durationMs: 1_800_000 });
   const cluster = { settings: recorded.config, seed: recorded.seed, executor: 'in-process' } as const;
-  const lab = await RingLab.open({ name: 'run', cluster, log: [...recorded.commandLog()] }, (given, feed) =>
+  const lab = await ClusterLab.open({ name: 'run', cluster, log: [...recorded.commandLog()] }, (given, feed) =>
     ConductorService.open(given, feed, { executorFor: () => createInProcessExecutor(), clock: realClock }),
   );
   await recorded.close();

@@ -8,7 +8,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { TRACE_LIMITS, type TraceHead, TraceLog } from '../../trace/log/trace-log';
 import { lastResponseOf } from '../../trace/projections/client-contexts';
 import type { ObservableLab } from '../api/lab-api';
-import type { RingLab } from '../facade/ring-lab';
+import type { ClusterLab } from '../facade/cluster-lab';
 import { connectWorker, type WorkerClient } from '../workers/worker-rpc';
 import type { HistoryWorker } from './history.worker';
 import { ReplayProgress } from './replay-progress';
@@ -49,7 +49,7 @@ export async function awaitsContext(lab: ObservableLab, client: string | undefin
 }
 
 /** Like `restoreHistory`, for a lab that a rewind has put in the place of `old`. `wasPending` is about its history. */
-export function continueHistory(lab: RingLab, old: ObservableLab, wasPending: boolean): () => void {
+export function continueHistory(lab: ClusterLab, old: ObservableLab, wasPending: boolean): () => void {
   const isSameSession = lab.opened.session === old.view('cluster').session;
   // A history that could not be restored has been reported already.
   if (isSameSession && !old.trace.hasEarlierSessions && !wasPending) return () => undefined;
@@ -61,7 +61,7 @@ export function continueHistory(lab: RingLab, old: ObservableLab, wasPending: bo
 }
 
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
-export function restoreHistory(lab: RingLab): () => void {
+export function restoreHistory(lab: ClusterLab): () => void {
   if (lab.opened.session === 1) return () => undefined;
   const worker = new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module', name: 'past' });
   const client = connectWorker<HistoryWorker>(worker, { label: 'history', code: 'worker-error' });
@@ -102,7 +102,7 @@ const earlierRequests = (sessions: readonly ReplaySession[] = []) =>
 
 /** Replays earlier sessions and prepends their events to the trace. On failure, resolves to an explanation. */
 async function replayAndPrepend(
-  lab: RingLab,
+  lab: ClusterLab,
   sessions: readonly ReplaySession[] | undefined,
   worker: WorkerClient<HistoryWorker>,
   progress: ReplayProgress,

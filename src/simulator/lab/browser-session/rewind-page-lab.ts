@@ -5,7 +5,7 @@ import { LabError } from '#base/lab-error.ts';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
-import { RingLab } from '../facade/ring-lab';
+import { ClusterLab } from '../facade/cluster-lab';
 import { endOfRun } from '../runs/run-file';
 import type { LabState } from './lab-state';
 import { type Rewound, replaceWithRewound, storedClusterName } from './page-lab';
@@ -20,12 +20,12 @@ export interface RewindControl {
 
 /** Rejects with a LabError. The new lab is paused, unless the old one ran on demand. REQUIRES: `old` is not playing. */
 export async function rewindPageLab(old: ObservableLab, state: LabState, control: RewindControl): Promise<Rewound> {
-  assert(old instanceof RingLab, 'a tab that only watches cannot rewind');
+  assert(old instanceof ClusterLab, 'a tab that only watches cannot rewind');
 
   const { signal, onProgress, beforeCommit } = control;
   const until = endOfRun(state.run);
   const commands = old.commandLog().length;
-  const lab = await RingLab.open(openOptionsFor(old, state), (options, feed) =>
+  const lab = await ClusterLab.open(openOptionsFor(old, state), (options, feed) =>
     openWorkerConductor(options, feed, { signal }),
   );
 
@@ -48,7 +48,7 @@ export async function rewindPageLab(old: ObservableLab, state: LabState, control
   return replaceWithRewound(old, lab);
 }
 
-function openOptionsFor(old: RingLab, { run, source }: LabState): OpenOptions {
+function openOptionsFor(old: ClusterLab, { run, source }: LabState): OpenOptions {
   const { settings, seed, commands: log, trace: hash } = run;
   const options = { name: storedClusterName(), cluster: { settings, seed, executor: old.executor }, log };
   if (source === undefined) return { ...options, transient: true };

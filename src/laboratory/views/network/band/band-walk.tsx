@@ -7,11 +7,11 @@ import { pathThrough } from '../../picture/picture-layout';
 import { layOutWalk } from '../../ring/walk/bead-ring';
 import { type WalkLayout, withLabels } from '../../ring/walk/walk-layout';
 import { WalkMarks } from '../../ring/walk-marks';
-import { hasShrinkButton } from '../layout/ring-mode';
+import { hasShrinkButton } from '../layout/network-mode';
 import { shrinkButtonBox } from '../layout/stage-layout';
 import { ringFontPx } from '../scene/selected-key';
 import type { ShownKey } from '../scene/shown-scene';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 
 /** A magnified walk leaves this much room beside the band, in px. Inside it, that is for the ranges that move. */
 const GAP_PX = { inside: 20, outside: 5 };
@@ -21,7 +21,7 @@ const MARKED = { leastRadiusPx: 120, scale: 1.2 };
 const MAX_INSET = 0.4;
 
 /** Where the tokens have names, the walk is on the band. Otherwise it is magnified beside the band. */
-export function layOutBandWalk(frame: RingFrame, key: ShownKey | undefined): WalkLayout | undefined {
+export function layOutBandWalk(frame: NetworkFrame, key: ShownKey | undefined): WalkLayout | undefined {
   if (key?.walk === undefined) return undefined;
 
   const { ring, mode, layout, stage, fixed } = frame;
@@ -66,7 +66,7 @@ export function boxesOfWalk(walk: WalkLayout | undefined): readonly Box[] {
 }
 
 interface BandWalkProps {
-  readonly frame: RingFrame;
+  readonly frame: NetworkFrame;
   readonly walk: WalkLayout;
   readonly title: string;
 }

@@ -1,9 +1,9 @@
 // Draws a dot at each stored key's token and highlights keys with siblings or with a new owner.
 import { nodeColour } from '#laboratory/format/node-colours.ts';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { KeyDot } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { KeyDot } from '../scene/use-network-scene';
 
-interface KeyDotsProps extends Pick<RingFrame, 'indexOf'> {
+interface KeyDotsProps extends Pick<NetworkFrame, 'indexOf'> {
   readonly dots: readonly KeyDot[];
   readonly hovered: string | undefined;
 }

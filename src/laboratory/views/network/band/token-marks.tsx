@@ -4,11 +4,11 @@ import type { NodeId } from '#base/ids.ts';
 import { nodeColour } from '#laboratory/format/node-colours.ts';
 import { centreOf } from '../../picture/geometry/label-placement';
 import { angleOf, pointAtAngle } from '../../picture/geometry/ring-geometry';
-import { tokensToLabel } from '../layout/ring-mode';
-import type { RingFrame } from '../scene/use-ring-frame';
+import { tokensToLabel } from '../layout/network-mode';
+import type { NetworkFrame } from '../scene/use-network-frame';
 
 interface TokenMarksProps {
-  readonly frame: RingFrame;
+  readonly frame: NetworkFrame;
   /** The node whose tokens get a tick, however many there are. */
   readonly marked: NodeId | undefined;
 }

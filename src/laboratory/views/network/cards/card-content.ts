@@ -10,7 +10,7 @@ import type { Box } from '../../picture/geometry/label-placement';
 import { textEm } from '../../picture/geometry/text-fit';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
 import { MAX_NODES_WITH_EQUAL_CARDS, type NetworkLayout } from '../layout/network-layout';
-import { hasNodeColours } from '../layout/ring-mode';
+import { hasNodeColours } from '../layout/network-mode';
 import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import type { NodeStatus } from '../scene/node-status';

@@ -9,11 +9,11 @@ import type { Settings } from '#simulator/trace/events/event.ts';
 import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { textEm } from '../../picture/geometry/text-fit';
-import { hasRing } from '../layout/ring-mode';
+import { hasRing } from '../layout/network-mode';
 import type { KeyLoad } from '../scene/key-load';
 import type { Beliefs, NodeStatus } from '../scene/node-status';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { NetworkScene } from '../scene/use-network-scene';
 import { utilisationOf } from '../scene/utilisation';
 import type { CardValue } from './card-values';
 
@@ -39,8 +39,8 @@ const LOAD_TONES = { normal: 'plain', high: 'strong', overloaded: 'bad' } as con
 export interface NoteContext {
   readonly view: ClusterView;
   readonly config: Settings;
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
+  readonly frame: NetworkFrame;
+  readonly scene: NetworkScene;
   /** Whether the picture belongs to a lesson's step. */
   readonly isGuided: boolean;
   /** The parts that a lesson step hides. */
@@ -142,7 +142,7 @@ export function cardNotes(
 export function roleOf(
   node: NodeId,
   { replication }: Settings,
-  { selectedKey, request }: RingScene,
+  { selectedKey, request }: NetworkScene,
 ): string | undefined {
   const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
   if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';

@@ -22,7 +22,7 @@ import {
   TILE_SHAPE,
 } from '../../picture/card-text';
 import { ordinal } from '../../picture/geometry/token-text';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkScene } from '../scene/use-network-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
 import { type CardNote, notesText } from './card-notes';
@@ -32,7 +32,7 @@ const CardChips = prefetchedComponent(async () => (await import('./card-chips'))
 
 interface NodeCardProps {
   readonly content: NodeContent;
-  readonly controls: RingScene['controls'];
+  readonly controls: NetworkScene['controls'];
   /** REQUIRES: the same function in each render. */
   readonly onMenu?: ((node: NodeId, byKey: boolean) => void) | undefined;
 }

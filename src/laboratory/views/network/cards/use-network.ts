@@ -15,8 +15,8 @@ import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { NetworkScene } from '../scene/use-network-scene';
 import { type NodeContent, nodeContents } from './card-content';
 
 export interface Network {
@@ -43,8 +43,8 @@ export interface Network {
 
 /** What each layer of the picture draws from. */
 export interface LayerProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
+  readonly frame: NetworkFrame;
+  readonly scene: NetworkScene;
   readonly network: Network;
   readonly view: ClusterView;
 }
@@ -54,8 +54,8 @@ const MAX_HEAT_CARDS = 9;
 
 /** `selected` gets a card on a heat map. If there are too many links to draw, only those of `focus` are drawn. */
 export function useNetwork(
-  frame: RingFrame,
-  scene: RingScene,
+  frame: NetworkFrame,
+  scene: NetworkScene,
   view: ClusterView,
   selected: NodeId | undefined,
   focus: NodeId | undefined,
@@ -127,7 +127,7 @@ function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
 }
 
 /** The nodes that the picture is about, most important first. */
-function involvedNodes(frame: RingFrame, scene: RingScene, view: ClusterView, selected: NodeId | undefined) {
+function involvedNodes(frame: NetworkFrame, scene: NetworkScene, view: ClusterView, selected: NodeId | undefined) {
   if (frame.isCompact) return [];
 
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
@@ -138,7 +138,7 @@ function involvedNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: RingFrame, nodes: readonly NodeId[], hasCuts: boolean): NetworkLayout {
+function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean): NetworkLayout {
   const { fixed, stage, hosts, isCompact, join } = frame;
   if (fixed !== undefined) return fixed;
 
@@ -156,7 +156,7 @@ function layoutOf(frame: RingFrame, nodes: readonly NodeId[], hasCuts: boolean):
   return layoutNetwork({ ...stage, area: stage.network, nodes, groups, isCompact, isPartition, hasDocks });
 }
 
-function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
+function heatDots({ mode, nodes, layout: { centre, inner } }: NetworkFrame) {
   const orbit = inner - REQUEST_BAND.gap - REQUEST_BAND.thick - 2 * HEAT_DOT_PX;
   return [...evenAngles(mode === 'heat' ? nodes : [])].map(
     ([node, angle]) => [node, boxAround(pointAtAngle(centre, orbit, angle), HEAT_DOT_PX, HEAT_DOT_PX)] as const,

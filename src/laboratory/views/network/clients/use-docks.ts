@@ -17,7 +17,7 @@ import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
 import { DOCK_EM, dockFontPx } from '../layout/card-sizes';
 import { MAX_NODES_WITH_EQUAL_CARDS } from '../layout/network-layout';
-import { hasRing } from '../layout/ring-mode';
+import { hasRing } from '../layout/network-mode';
 import { trafficOf } from '../regions/region-labels';
 import type { Annotations, ClientAnnotation } from '../scene/annotations';
 import { cableOf, type DockArea, findDockAreas, type Surroundings } from './dock-areas';

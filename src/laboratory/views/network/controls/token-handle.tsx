@@ -6,11 +6,11 @@ import { useLab } from '#laboratory/context/lab-context.tsx';
 import { nodeColour } from '#laboratory/format/node-colours.ts';
 import { pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
 import { HANDLE_PX, MovableTokenContext } from '../scene/movable-token';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
 
-export function TokenHandle({ frame: { layout, ring, indexOf } }: { readonly frame: RingFrame }) {
+export function TokenHandle({ frame: { layout, ring, indexOf } }: { readonly frame: NetworkFrame }) {
   const token = useContext(MovableTokenContext);
   const { nodes } = useLab().config;
   if (token === undefined || ring.tokenRange === undefined) return null;

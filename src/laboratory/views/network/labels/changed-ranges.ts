@@ -1,7 +1,7 @@
 // During a ring change, names the old and new owners of the largest ranges that move.
 import type { NodeId } from '#base/ids.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 
 export interface ChangedRange {
   /** The middle of the range. */
@@ -13,7 +13,7 @@ const MAX_LABELS = 4;
 
 /** Returns the largest ranges that are changing owner, or else the largest ranges of the node that has `joined`. */
 export function changedRanges(
-  { moves, arcs }: Pick<RingFrame, 'moves' | 'arcs'>,
+  { moves, arcs }: Pick<NetworkFrame, 'moves' | 'arcs'>,
   joined: NodeId | undefined,
 ): readonly ChangedRange[] {
   if (moves.length === 0 && joined === undefined) return [];

@@ -4,12 +4,12 @@ import type { Label } from '../../picture/geometry/label';
 import { alongBand, around } from '../../picture/geometry/label-placement';
 import { pointAtAngle } from '../../picture/geometry/ring-geometry';
 import { keyNames, ringFontPx } from '../scene/selected-key';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { NetworkScene } from '../scene/use-network-scene';
 
 export interface KeyLabelContext {
-  readonly frame: RingFrame;
-  readonly scene: Pick<RingScene, 'selectedKey'>;
+  readonly frame: NetworkFrame;
+  readonly scene: Pick<NetworkScene, 'selectedKey'>;
   readonly setting: 'laboratory' | 'lesson';
   /** The keys from which a shortened name must differ. */
   readonly keys: () => Iterable<string>;

@@ -1,9 +1,9 @@
 // Paints the Overview's labels and the headings of its panels.
 import { memo } from 'react';
 import { LabelMarks } from '../../picture/label-marks';
-import type { RingLabels } from './ring-labels';
+import type { NetworkLabels } from './network-labels';
 
-export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: RingLabels }) {
+export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: NetworkLabels }) {
   return (
     <svg aria-hidden className="pointer-events-none absolute inset-0 size-full">
       {placed.headings.map(({ name, isSide, isUnavailable, fontPx, text, box }) => (

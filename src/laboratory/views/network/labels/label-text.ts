@@ -1,8 +1,8 @@
 import { countOf } from '#base/text/count-of.ts';
 import { tokenLabel } from '../../picture/geometry/token-text';
-import { tokensToLabel } from '../layout/ring-mode';
+import { tokensToLabel } from '../layout/network-mode';
 import { availabilityLabel } from '../scene/side-summary';
-import { isSkipped, type LabelContext, quorumLabel, rangesToLabel, shownTokens } from './ring-labels';
+import { isSkipped, type LabelContext, quorumLabel, rangesToLabel, shownTokens } from './network-labels';
 
 const listed = (name: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [`${name}: ${items.join(', ')}.`];

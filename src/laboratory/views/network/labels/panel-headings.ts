@@ -4,7 +4,7 @@ import { type Box, boxesOverlap, isBoxInside } from '../../picture/geometry/labe
 import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 
 export interface PanelHeading {
   readonly name: string;
@@ -40,7 +40,7 @@ function headingTexts(names: readonly string[], summary: SideSummary | undefined
 
 /** Takes the fullest text that fits beside the button `heal`. */
 export function panelHeadings(
-  { groups, sides, mode }: RingFrame,
+  { groups, sides, mode }: NetworkFrame,
   { panels, heal }: { readonly panels: readonly Panel[]; readonly heal?: Box | undefined },
   summaries: readonly SideSummary[],
   hidden: readonly DiagramPart[],

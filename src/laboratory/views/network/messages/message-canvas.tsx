@@ -15,7 +15,7 @@ import { interpolatePoint, type Point } from '../../picture/geometry/ring-geomet
 import type { LayerProps } from '../cards/use-network';
 import { LINK_SPOTS } from '../scene/link-lines';
 import { movingKeys } from '../scene/moving-keys';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, isUnawaitedRead, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
@@ -205,7 +205,7 @@ function isWanted(
 }
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
-function messageArea(frame: RingFrame, { boxes, regions }: MessagePaths, hasLabels: boolean) {
+function messageArea(frame: NetworkFrame, { boxes, regions }: MessagePaths, hasLabels: boolean) {
   const { width, height } = frame.layout;
   const { fontPx } = frame.stage;
   const [marginX, marginY] = hasLabels ? [7 * fontPx, 4 * fontPx] : [fontPx, fontPx];

@@ -7,13 +7,13 @@ import { linkSegment, type Segment } from '../../picture/geometry/message-paths'
 import { distance, interpolatePoint, type Point } from '../../picture/geometry/ring-geometry';
 import { Arrow } from '../../picture/picture';
 import type { Network } from '../cards/use-network';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { NetworkScene } from '../scene/use-network-scene';
 
 interface TransferScene {
-  readonly scene: Pick<RingScene, 'shows'>;
+  readonly scene: Pick<NetworkScene, 'shows'>;
   readonly view: Pick<ClusterView, 'transfers'>;
-  readonly frame: RingFrame;
+  readonly frame: NetworkFrame;
   readonly network: Network;
 }
 

@@ -1,5 +1,5 @@
-// Screen-reader and keyboard alternative to the ring diagram. It is visually hidden until focused, and then overlays
-// the side column so that the ring stays visible.
+// Screen-reader and keyboard alternative to the network diagram. It is visually hidden until focused, and then overlays
+// the side column so that the network stays visible.
 
 import { memo, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';

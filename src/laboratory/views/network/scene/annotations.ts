@@ -16,7 +16,7 @@ import { isSampleRequest, isSampleUpdate } from '#simulator/trace/story/sample-w
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { type SideSummary, summarizeSide } from './side-summary';
-import type { RingFrame } from './use-ring-frame';
+import type { NetworkFrame } from './use-network-frame';
 import { type Chip, chipsText, putChip, quotedChip, responseChips } from './value-chips';
 
 export interface IntroducedValues {
@@ -88,7 +88,7 @@ const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 export function annotationsOf(
   view: ClusterView,
   settings: Settings,
-  { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
+  { ring, sides }: Pick<NetworkFrame, 'ring' | 'sides'>,
   shownKey: string | undefined,
   {
     hidesAvailability = false,

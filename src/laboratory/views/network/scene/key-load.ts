@@ -1,6 +1,6 @@
 // How the stored keys are divided among the nodes, for lessons about balance.
 import type { NodeId } from '#base/ids.ts';
-import type { KeyDot } from './use-ring-scene';
+import type { KeyDot } from './use-network-scene';
 
 export interface KeyLoad {
   readonly keys: number;

@@ -5,8 +5,8 @@ import { SMALL_RING_PX } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { tokenLabel } from '../../picture/geometry/token-text';
 import { placeOfToken, type Walk, walkOf } from '../../ring/walk/walk';
-import { hasBand } from '../layout/ring-mode';
-import type { RingFrame } from './use-ring-frame';
+import { hasBand } from '../layout/network-mode';
+import type { NetworkFrame } from './use-network-frame';
 
 export interface KeyPlacement {
   readonly name: string;
@@ -39,12 +39,12 @@ export function keyNames(name: string, keys: () => Iterable<string>): readonly s
 }
 
 /** The font size of the labels around the hash ring. */
-export function ringFontPx({ layout: { outer }, scale }: RingFrame): number {
+export function ringFontPx({ layout: { outer }, scale }: NetworkFrame): number {
   if (outer > 0 && outer < SMALL_RING_PX) return LABEL_FONT_PX;
   return LABEL_FONT_PX * scale;
 }
 
-export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
+export function keyPlacement(frame: NetworkFrame, key: KeyState): KeyPlacement {
   const { ring, copies, mode } = frame;
   const { name, fallbacks } = key;
   const token = ring.tokenOf(name);
@@ -71,7 +71,7 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
 }
 
 /** Formats the key's token, or its remainder under `modulo` placement. */
-const tokenText = (ring: RingFrame['ring'], token: bigint): string =>
+const tokenText = (ring: NetworkFrame['ring'], token: bigint): string =>
   ring.slotOf === undefined
     ? tokenLabel(ring, token)
     : `${ring.tokenRange === undefined ? '' : `${token} `}mod ${ring.tokens.length} = ${ring.slotOf(token)}`;

@@ -3,10 +3,10 @@
 import { configuredLinks } from '#base/default-link.ts';
 import type { NodeId } from '#base/ids.ts';
 import { isResponsive } from '#laboratory/selectors/node-conditions.ts';
-import { RequestModel } from '#simulator/analysis/what-if/request-model.ts';
+import { RequestModel } from '#simulator/analysis/quorum-calculator/request-model.ts';
 import type { LinkSettings, Settings } from '#simulator/trace/events/event.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
-import type { RingFrame } from './use-ring-frame';
+import type { NetworkFrame } from './use-network-frame';
 
 /** Whether a request on this side succeeds. 'maybe' means that it depends on the receiving node, timing or chance. */
 export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';
@@ -24,7 +24,7 @@ export function summarizeSide(
   settings: Settings,
   side: readonly NodeId[],
   key: string,
-  ring: RingFrame['ring'],
+  ring: NetworkFrame['ring'],
 ): SideSummary {
   const walk = ring.walk(ring.tokenOf(key));
   const responsive = side.filter((node) => isResponsive(view, node));

@@ -5,17 +5,17 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useUiStore } from '../../state/ui-store';
 import { RingBand } from './band/ring-band';
 import type { LayerProps } from './cards/use-network';
-import type { StrokeAction } from './controls/ring-stroke';
-import type { Target } from './controls/ring-targets';
-import { hasBand, hasRing } from './layout/ring-mode';
-import { RingLinks } from './links/ring-links';
+import type { Target } from './controls/pointer-targets';
+import type { StrokeAction } from './controls/stroke';
+import { hasBand, hasRing } from './layout/network-mode';
+import { NetworkLinks } from './links/network-links';
 import { ringSummary } from './scene/node-status';
 
 const TokenMarks = prefetchedComponent(async () => (await import('./band/token-marks')).TokenMarks);
-const MovingRanges = prefetchedComponent(async () => (await import('./ring-overlays')).MovingRanges);
-const JoinRanges = prefetchedComponent(async () => (await import('./ring-overlays')).JoinRanges);
+const MovingRanges = prefetchedComponent(async () => (await import('./network-overlays')).MovingRanges);
+const JoinRanges = prefetchedComponent(async () => (await import('./network-overlays')).JoinRanges);
 const JoinWalk = prefetchedComponent(async () => (await import('./band/join-walk')).JoinWalk);
-const RingSuspicions = prefetchedComponent(async () => (await import('./ring-overlays')).RingSuspicions);
+const NetworkSuspicions = prefetchedComponent(async () => (await import('./network-overlays')).NetworkSuspicions);
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
@@ -23,12 +23,12 @@ const TransferLines = prefetchedComponent(async () => (await import('./messages/
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
 
-interface RingDrawingProps extends LayerProps {
+interface NetworkDrawingProps extends LayerProps {
   readonly target: Target | undefined;
   readonly meaning: StrokeAction | undefined;
 }
 
-export function RingDrawing(props: RingDrawingProps) {
+export function NetworkDrawing(props: NetworkDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout } = frame;
   const { name, isNamed } = scene.selectedKey ?? {};
@@ -46,7 +46,7 @@ export function RingDrawing(props: RingDrawingProps) {
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
       {hasBand(frame.mode) && <HashRing {...props} />}
-      <RingLinks
+      <NetworkLinks
         links={network.links}
         hovered={target?.kind === 'link' ? target.link.id : undefined}
         intent={target?.kind === 'link' ? target.intent : undefined}
@@ -55,13 +55,13 @@ export function RingDrawing(props: RingDrawingProps) {
       />
       {frame.join && <JoinWalk {...{ frame, scene, view }} />}
       {scene.transfers === 'arrows' && <TransferLines {...{ view, frame, scene, network }} />}
-      <RingSuspicions suspicions={network.suspicions} />
+      <NetworkSuspicions suspicions={network.suspicions} />
     </svg>
   );
 }
 
 /** A hovered node's ranges stand out. */
-function HashRing({ frame, scene: { heat, dots, joined, shows }, network, view, target }: RingDrawingProps) {
+function HashRing({ frame, scene: { heat, dots, joined, shows }, network, view, target }: NetworkDrawingProps) {
   const { layout, nodes, arcs, indexOf } = frame;
   const hidesOwners = !shows.owners;
   const selectedNode = useUiStore((ui) => ui.selectedNode);

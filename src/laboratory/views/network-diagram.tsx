@@ -9,22 +9,22 @@ import { useQuietView, useViewSelector } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useScreen, useShows } from '../screen/use-screen';
 import { useUiStore } from '../state/ui-store';
-import { RingLayers } from './network/ring-layers';
+import { NetworkLayers } from './network/network-layers';
 import { setRingEnlarged } from './network/scene/large-ring';
-import { useRingFrame } from './network/scene/use-ring-frame';
-import { useRingScene } from './network/scene/use-ring-scene';
+import { useNetworkFrame } from './network/scene/use-network-frame';
+import { useNetworkScene } from './network/scene/use-network-scene';
 
 const GridDiagram = lazyComponent(async () => (await import('./grid/grid-diagram')).GridDiagram);
 const RingShares = prefetchedComponent(async () => (await import('./network/band/ring-shares')).RingShares);
 
-interface RingDiagramProps {
+interface NetworkDiagramProps {
   /** Draws the small picture beside another view, with tiles for nodes and no labels. */
   readonly compact?: boolean;
   /** Gives the hash ring the stage, as the user can. */
   readonly enlarged?: true | undefined;
 }
 
-export function RingDiagram(props: RingDiagramProps) {
+export function NetworkDiagram(props: NetworkDiagramProps) {
   return (
     <ErrorBoundary name="The Overview view">
       <SizedRing {...props} />
@@ -32,7 +32,7 @@ export function RingDiagram(props: RingDiagramProps) {
   );
 }
 
-function SizedRing({ compact = false, enlarged }: RingDiagramProps) {
+function SizedRing({ compact = false, enlarged }: NetworkDiagramProps) {
   const [container, size] = useSize<HTMLDivElement>();
   const isLarge = isLargeCluster(useNodes().length);
 
@@ -66,7 +66,7 @@ interface SmallClusterProps {
 
 function SmallCluster({ size, isCompact, isEnlarged }: SmallClusterProps) {
   const { view } = useQuietView();
-  const frame = useRingFrame(size, view, isCompact, isEnlarged);
-  const scene = useRingScene(frame, view);
-  return <RingLayers {...{ frame, scene, view }} hasHeader />;
+  const frame = useNetworkFrame(size, view, isCompact, isEnlarged);
+  const scene = useNetworkScene(frame, view);
+  return <NetworkLayers {...{ frame, scene, view }} hasHeader />;
 }

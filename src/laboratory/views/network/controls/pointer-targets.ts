@@ -1,16 +1,16 @@
-// Finds the ring element under the pointer. Priority: node, message, key, range, link, heat map slice.
+// Finds the network’s element under the pointer. Priority: node, message, key, range, link, heat map slice.
 import type { NodeId } from '#base/ids.ts';
 import type { MessageView } from '#simulator/trace/views/views.ts';
 import { distanceToBox } from '../../picture/geometry/label-placement';
 import { nearestItem, nearestLink } from '../../picture/geometry/link-hits';
 import { distance, type Point, rangeAt, type Token, TURN } from '../../picture/geometry/ring-geometry';
 import type { Network } from '../cards/use-network';
-import { hasNodeColours } from '../layout/ring-mode';
+import { hasNodeColours } from '../layout/network-mode';
 import { type LinkIntent, linkClickAction } from '../links/link-intent';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkFrame } from '../scene/use-network-frame';
+import type { NetworkScene } from '../scene/use-network-scene';
 
 export type Target =
   | { readonly kind: 'node'; readonly node: NodeId }
@@ -21,9 +21,9 @@ export type Target =
   | { readonly kind: 'slice'; readonly slice: HeatSlice };
 
 export interface Scene
-  extends Pick<RingFrame, 'layout' | 'mode'>,
+  extends Pick<NetworkFrame, 'layout' | 'mode'>,
     Pick<Network, 'boxes' | 'paths' | 'links'>,
-    Pick<RingScene, 'dots' | 'heat'> {
+    Pick<NetworkScene, 'dots' | 'heat'> {
   readonly tokens: readonly Token[];
 }
 

@@ -23,12 +23,12 @@ import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
 import { RedoButton, UndoButton, useUndo } from './undo-buttons';
 
-interface RingToolbarProps extends Omit<LayerProps, 'network'> {
+interface NetworkToolbarProps extends Omit<LayerProps, 'network'> {
   /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
   readonly network?: Network;
 }
 
-export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
+export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarProps) {
   const { isCompact, hosts, layout, mode } = frame;
   const hasRegions = mode === 'regions';
   const lab = useLab();
@@ -41,10 +41,10 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const undo = useUndo();
   const hasCuts = view.links.cut.size > 0;
 
-  const isOnSmallRing = useShows('small-ring-toolbar');
+  const isOnSmallNetwork = useShows('small-ring-toolbar');
   const isOwnRun = useShows('traffic-button'); // neither a lesson nor a task
   const hasTrafficButton = isOwnRun && !isCompact;
-  const isFull = (!isCompact || isOnSmallRing) && scene.controls === 'all';
+  const isFull = (!isCompact || isOnSmallNetwork) && scene.controls === 'all';
   const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
   const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
   const hasLinks = useShows('course-links');

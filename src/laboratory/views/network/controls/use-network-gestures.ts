@@ -1,4 +1,4 @@
-// Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or encircles nodes.
+// Pointer handling for the network: hover previews an action, click performs it, and drag cuts links or encircles nodes.
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';
@@ -6,8 +6,8 @@ import { useActions } from '#laboratory/context/lab-context.tsx';
 import { pointerPosition } from '../../common/canvas';
 import { distance, type Point } from '../../picture/geometry/ring-geometry';
 import type { ShownLink } from '../scene/link-lines';
-import { interpretStroke, type Stroke } from './ring-stroke';
-import { isSameTarget, linkAt, type Target } from './ring-targets';
+import { isSameTarget, linkAt, type Target } from './pointer-targets';
+import { interpretStroke, type Stroke } from './stroke';
 
 interface Press {
   readonly pointer: number;
@@ -20,7 +20,7 @@ interface Press {
 
 type Hovered = { readonly target: Target; readonly at: Point; readonly oneWay: boolean } | undefined;
 
-export interface RingGestureActions {
+export interface NetworkGestureActions {
   readonly links: readonly ShownLink[];
   /** The centre of each node. */
   readonly points: ReadonlyMap<NodeId, Point>;
@@ -52,7 +52,7 @@ function withCurrentLink(hovered: Hovered, links: readonly ShownLink[]): Hovered
   return target && { ...hovered, target };
 }
 
-export function useRingGestures({ links, points, canCut, targetAt, click, openMenu, hover }: RingGestureActions) {
+export function useNetworkGestures({ links, points, canCut, targetAt, click, openMenu, hover }: NetworkGestureActions) {
   const actions = useActions();
   const [hovered, setHovered] = useState<Hovered>();
   const [stroke, setStroke] = useState<Stroke>();

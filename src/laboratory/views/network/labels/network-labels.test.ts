@@ -11,13 +11,13 @@ import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../../picture/geometry/t
 import { layoutProblems } from '../../picture/testing/layout-problems';
 import { boxesOfWalk, layOutBandWalk } from '../band/band-walk';
 import { layoutNetwork } from '../layout/network-layout';
-import { layOutMode } from '../layout/ring-mode';
+import { layOutMode } from '../layout/network-mode';
 import { keyPlacement } from '../scene/selected-key';
 import { shownPartsOf, withoutHiddenMarks } from '../scene/shown-scene';
-import type { RingFrame } from '../scene/use-ring-frame';
+import type { NetworkFrame } from '../scene/use-network-frame';
 import { describeLabels } from './label-text';
+import { type LabelContext, layOutLabels } from './network-labels';
 import { panelHeadings } from './panel-headings';
-import { type LabelContext, layOutLabels } from './ring-labels';
 
 /** The stage in a window of 1366×650. */
 const LAPTOP = { width: 1066, height: 527 };
@@ -44,7 +44,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
     shortName: `${side}`,
     nodes: nodes.filter((_, i) => i % sideCount === side),
   }));
-  const frame: RingFrame = {
+  const frame: NetworkFrame = {
     ...{ mode, stage, fixed, ring, nodes, sides, hosts: nodes, groups: sides, datacenters: [], departed: undefined },
     ...{ isCompact: false, canShrink: true, layout: stage.ring },
     ...{ scale: Math.max(1, stage.fontPx / 14), arcs: rangeArcs(ring.tokens), moves: [], copies: settings.n },

@@ -20,14 +20,14 @@ import { ClientLayer } from './clients/client-layer';
 import { ContextCards } from './clients/context-cards';
 import { useDocks } from './clients/use-docks';
 import { NetworkHeader } from './controls/network-header';
-import { RingToolbar } from './controls/ring-toolbar';
+import { NetworkToolbar } from './controls/network-toolbar';
 import { ShrinkButton } from './controls/shrink-button';
 import { TokenHandle } from './controls/token-handle';
 import { LabelLayer } from './labels/label-layer';
 import { describeLabels } from './labels/label-text';
+import { type LabelContext, layOutLabels } from './labels/network-labels';
 import { panelHeadings } from './labels/panel-headings';
-import { type LabelContext, layOutLabels } from './labels/ring-labels';
-import { hasShrinkButton } from './layout/ring-mode';
+import { hasShrinkButton } from './layout/network-mode';
 import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
 import { annotationsOf } from './scene/annotations';
@@ -37,14 +37,22 @@ import { ringFontPx } from './scene/selected-key';
 
 const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
 
-interface RingAnnotationsProps extends LayerProps {
+interface NetworkAnnotationsProps extends LayerProps {
   readonly theme: ResolvedTheme;
   /** The id of the message under the pointer. */
   readonly hovered: string | undefined;
   readonly hasHeader: boolean;
 }
 
-export function RingAnnotations({ frame, scene, view, network, theme, hovered, hasHeader }: RingAnnotationsProps) {
+export function NetworkAnnotations({
+  frame,
+  scene,
+  view,
+  network,
+  theme,
+  hovered,
+  hasHeader,
+}: NetworkAnnotationsProps) {
   const lab = useLab();
   const config = useRequestSettings(lab.config);
   const hasMessages = useShows('ring-details');
@@ -107,7 +115,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
         <NetworkHeader
           {...{ frame, scene, view }}
           hasTitle={frame.stage.shape === 'plain'}
-          toolbar={scene.controls !== 'none' && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+          toolbar={scene.controls !== 'none' && showsToolbar && <NetworkToolbar {...{ frame, scene, network, view }} />}
         />
       )}
       {hasShrinkButton(frame) && <ShrinkButton stage={frame.stage} />}

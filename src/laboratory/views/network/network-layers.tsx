@@ -14,24 +14,24 @@ import { lightUpPointedVersions } from '../common/pointed-version';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
-import { type Target, targetAt } from './controls/ring-targets';
-import { useRingGestures } from './controls/use-ring-gestures';
+import { type Target, targetAt } from './controls/pointer-targets';
+import { useNetworkGestures } from './controls/use-network-gestures';
 import { CrossFade } from './cross-fade';
-import { hasNodeColours } from './layout/ring-mode';
-import { RingDrawing } from './ring-drawing';
+import { hasNodeColours } from './layout/network-mode';
+import { NetworkDrawing } from './network-drawing';
 
 const EnlargedRing = prefetchedComponent(async () => (await import('../ring/enlarged-ring')).EnlargedRing);
-const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
-const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
+const GestureStroke = prefetchedComponent(async () => (await import('./network-overlays')).GestureStroke);
+const NetworkTooltip = prefetchedComponent(async () => (await import('./controls/network-tooltip')).NetworkTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
-const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
+const NetworkAnnotations = prefetchedComponent(async () => (await import('./network-annotations')).NetworkAnnotations);
 
-interface RingLayersProps extends Omit<LayerProps, 'network'> {
+interface NetworkLayersProps extends Omit<LayerProps, 'network'> {
   /** False if the caller draws the title and the toolbar. */
   readonly hasHeader?: boolean;
 }
 
-export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayersProps) {
+export function NetworkLayers({ frame, scene, view, hasHeader = false }: NetworkLayersProps) {
   const { live } = useQuietView();
   const theme = useTheme();
   const actions = useActions();
@@ -63,7 +63,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   latestOpenMenu.current = openMenu;
   const onMenu = useCallback((node: NodeId, byKey: boolean) => latestOpenMenu.current(node, byKey), []);
   const targets = { ...scene, ...network, layout, mode, tokens: frame.ring.tokens };
-  const gestures = useRingGestures({
+  const gestures = useNetworkGestures({
     links,
     points,
     canCut: live,
@@ -109,7 +109,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
           void actions.toggleNode(menuNode);
         }}
       >
-        <RingDrawing {...{ frame, scene, network, view, target, meaning }} />
+        <NetworkDrawing {...{ frame, scene, network, view, target, meaning }} />
         <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
           <ul ref={cards} data-nodes="">
             {network.nodes.map((content) => (
@@ -119,13 +119,15 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
         </section>
       </div>
       {mode === 'walk' && <EnlargedRing {...{ frame, scene, view }} />}
-      <RingAnnotations
+      <NetworkAnnotations
         {...{ frame, scene, network, view, hasHeader }}
         theme={isNeutral ? { ...theme, versions: [] } : theme}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
-      {tooltip !== undefined && tooltipAt !== undefined && <RingTooltip about={tooltip} at={tooltipAt} {...overlay} />}
+      {tooltip !== undefined && tooltipAt !== undefined && (
+        <NetworkTooltip about={tooltip} at={tooltipAt} {...overlay} />
+      )}
       {menu !== undefined && live && (
         <NodeContextMenu
           key={menuNode}

@@ -1,11 +1,11 @@
-// Tests how `RingLab` orders calls to the conductor and settles them when the event feed ends.
+// Tests how `ClusterLab` orders calls to the conductor and settles them when the event feed ends.
 import { describe, expect, it } from 'vitest';
 import { labTime } from '#base/ids.ts';
 import { settingsFrom } from '#store/protocol/settings.ts';
 import { realClock } from '../../cluster/wall-clock';
 import type { ConductorPort, Feed } from '../conductor-client/conductor-port';
 import { create } from '../node-lab';
-import { RingLab } from './ring-lab';
+import { ClusterLab } from './cluster-lab';
 
 const CLUSTER = { settings: settingsFrom({}), seed: 1, executor: 'in-process' } as const;
 const OPTIONS = { name: 'silent', cluster: CLUSTER };
@@ -18,11 +18,11 @@ const silentConductor = {
   close: async () => undefined,
 } as unknown as ConductorPort;
 
-describe('RingLab.open', () => {
+describe('ClusterLab.open', () => {
   it('waits for the first batch of events even if the open call returns first', async () => {
     const status = { phase: 'open', problem: undefined, transport: 'on-demand', speed: 'auto', pace: 0 } as const;
     let feed = (_: Feed): void => undefined;
-    const opening = RingLab.open(OPTIONS, async (_options, take) => {
+    const opening = ClusterLab.open(OPTIONS, async (_options, take) => {
       feed = take;
       return { ...silentConductor, opening: { value: OPENED, part: 1 } };
     });
@@ -33,9 +33,9 @@ describe('RingLab.open', () => {
   });
 });
 
-describe('RingLab.close', () => {
+describe('ClusterLab.close', () => {
   it('rejects all pending calls with a “lab is closed” error', async () => {
-    const lab = await RingLab.open(OPTIONS, async () => silentConductor);
+    const lab = await ClusterLab.open(OPTIONS, async () => silentConductor);
     const waiting = [lab.runFor(5), lab.kill('n1'), lab.put('k', 'v'), lab.whenIdle()].map((call) =>
       call.then(
         () => 'done',

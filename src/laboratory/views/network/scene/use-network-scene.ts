@@ -13,7 +13,7 @@ import type { Beat } from '#simulator/trace/story/beat.ts';
 import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { angleOf, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
-import { hasNodeColours } from '../layout/ring-mode';
+import { hasNodeColours } from '../layout/network-mode';
 import type { HeatSlice } from './heat';
 import { joinSamples } from './join';
 import { listStoredKeys } from './keys-held';
@@ -23,8 +23,8 @@ import { type MovingKey, movingKeys } from './moving-keys';
 import { latestQuorums, participantsOf, type Quorum } from './participants';
 import { keyPlacement } from './selected-key';
 import { type ShownKey, type ShownParts, shownPartsOf, withoutHiddenMarks } from './shown-scene';
-import { hasControls, type RingFrame } from './use-ring-frame';
-import { useRingModel } from './use-ring-model';
+import { hasControls, type NetworkFrame } from './use-network-frame';
+import { useNetworkModel } from './use-network-model';
 
 export interface KeyDot {
   readonly key: string;
@@ -38,7 +38,7 @@ export interface KeyDot {
   readonly isSample?: boolean;
 }
 
-export interface RingScene {
+export interface NetworkScene {
   /** The parts that the lesson step highlights. */
   readonly highlights: readonly DiagramPart[];
   readonly dots: readonly KeyDot[];
@@ -63,7 +63,7 @@ export interface RingScene {
   /** The buttons on the cards. A lesson step and a slide have none, and a first visit only the power buttons. */
   readonly controls: 'none' | 'power' | 'all';
   /** Above a row of fault buttons, the cards use their own buttons' room for words such as "stale". */
-  readonly cardControls: RingScene['controls'];
+  readonly cardControls: NetworkScene['controls'];
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   /** It is not named if a student may have typed its name and that must stay hidden. */
@@ -76,7 +76,7 @@ export interface RingScene {
 const MAX_KEY_DOTS = 400;
 const MAX_TRANSFER_ARROWS = 6;
 
-export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
+export function useNetworkScene(frame: NetworkFrame, view: ClusterView): NetworkScene {
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
@@ -90,7 +90,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const { ringBeat } = useShownBeat();
 
   const step = lesson && currentScene(lesson);
-  const { key: shownKey, isNamed, beat, request, followed, timed } = useRingModel(view);
+  const { key: shownKey, isNamed, beat, request, followed, timed } = useNetworkModel(view);
 
   const parts = participantsOf(request);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
@@ -157,7 +157,7 @@ function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefi
   return isSubject || (ringBeat !== undefined && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
 }
 
-function layoutKeyDots({ ring, layout, moves, mode }: RingFrame, view: ClusterView): readonly KeyDot[] {
+function layoutKeyDots({ ring, layout, moves, mode }: NetworkFrame, view: ClusterView): readonly KeyDot[] {
   if (view.versions.size > MAX_KEY_DOTS) return [];
 
   return listStoredKeys(view).map(({ key, siblings }) => {
@@ -168,7 +168,7 @@ function layoutKeyDots({ ring, layout, moves, mode }: RingFrame, view: ClusterVi
   });
 }
 
-const layoutSampleDots = ({ ring, layout }: RingFrame, samples: readonly MovingKey[]): readonly KeyDot[] =>
+const layoutSampleDots = ({ ring, layout }: NetworkFrame, samples: readonly MovingKey[]): readonly KeyDot[] =>
   samples
     .filter(({ isFollowed }) => isFollowed)
     .map(({ key }) => {
@@ -181,7 +181,7 @@ const layoutSampleDots = ({ ring, layout }: RingFrame, samples: readonly MovingK
     });
 
 /** On a ring with few numbers, the keys of one number are spread over the gap before it, so that each can be seen. */
-function layoutOwnedKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+function layoutOwnedKeyDots({ ring, layout }: NetworkFrame, view: ClusterView): readonly KeyDot[] {
   if (view.versions.size > MAX_KEY_DOTS) return [];
   const gap = ring.tokenRange === undefined ? 0 : TURN / (ring.tokenRange[1] - ring.tokenRange[0] + 1);
   const keys = listStoredKeys(view).map((held) => ({ ...held, token: ring.tokenOf(held.key) }));

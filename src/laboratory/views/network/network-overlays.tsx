@@ -4,7 +4,7 @@ import { bandPath } from '../picture/geometry/band-path';
 import { pointAtAngle } from '../picture/geometry/ring-geometry';
 import { Arrow } from '../picture/picture';
 import type { LayerProps } from './cards/use-network';
-import type { Stroke } from './controls/ring-stroke';
+import type { Stroke } from './controls/stroke';
 import { JOIN_COLOUR } from './scene/join';
 import type { SuspicionLine } from './scene/suspicion-lines';
 
@@ -81,7 +81,7 @@ export function JoinRanges({ frame: { layout, join } }: Pick<LayerProps, 'frame'
 }
 
 /** Draws an arrow from each observer to the node it suspects or has marked down. Red dashes are for cut links. */
-export function RingSuspicions({ suspicions }: { readonly suspicions: readonly SuspicionLine[] }) {
+export function NetworkSuspicions({ suspicions }: { readonly suspicions: readonly SuspicionLine[] }) {
   return (
     <g fill="none" strokeLinecap="round" pointerEvents="none">
       {suspicions.map(({ believer, subject, kind, a, b }) => (

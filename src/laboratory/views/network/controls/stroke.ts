@@ -1,4 +1,4 @@
-// Interprets a drag on the ring. A line cuts the links that it crosses; a loop partitions off the nodes inside it.
+// Interprets a drag on the network. A line cuts the links that it crosses; a loop partitions off the nodes inside it.
 import type { NodeId } from '#base/ids.ts';
 import { isLoop, linksCrossed, nodesInside } from '../../picture/geometry/link-hits';
 import type { Point } from '../../picture/geometry/ring-geometry';

@@ -1,4 +1,4 @@
-// Reads the input of `ringModel` from the page, for the network and the figures beside it.
+// Reads the input of `networkModel` from the page, for the network and the figures beside it.
 
 import { displayedStep } from '#course/page/session/active-lesson.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
@@ -6,10 +6,10 @@ import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useSubject } from '../../common/use-subject';
 import { useShownBeat } from './large-ring';
-import { ringModel } from './ring-model';
+import { networkModel } from './network-model';
 
 /** `isNamed` is false if a student may have typed the key's name, and that must stay hidden. */
-export function useRingModel(view: ClusterView) {
+export function useNetworkModel(view: ClusterView) {
   const selection = useSubject();
   const { beat } = useShownBeat();
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
@@ -17,6 +17,6 @@ export function useRingModel(view: ClusterView) {
   const showsUserText = useShows('user-text');
   const isNamed = useUiStore((ui) => showsUserText || ui.selectedKey === selection.key);
 
-  const requests = ringModel({ view, selection, caption: beat }, { selectedRequest, stepFrom });
+  const requests = networkModel({ view, selection, caption: beat }, { selectedRequest, stepFrom });
   return { key: selection.key, isNamed, beat, ...requests };
 }

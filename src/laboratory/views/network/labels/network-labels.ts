@@ -20,7 +20,7 @@ import { namesTokenOwners } from '../../picture/geometry/token-positions';
 import { tokenLabel } from '../../picture/geometry/token-text';
 import type { Network } from '../cards/use-network';
 import type { Dock } from '../clients/use-docks';
-import { hasNodeColours, hasRing, hasShrinkButton, tokensToLabel } from '../layout/ring-mode';
+import { hasNodeColours, hasRing, hasShrinkButton, tokensToLabel } from '../layout/network-mode';
 import { shrinkButtonBox } from '../layout/stage-layout';
 import type { TransferArrow } from '../messages/transfer-lines';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
@@ -29,13 +29,13 @@ import { LINK_SPOTS } from '../scene/link-lines';
 import { HANDLE_PX } from '../scene/movable-token';
 import { ringFontPx } from '../scene/selected-key';
 import type { SideSummary } from '../scene/side-summary';
-import type { RingScene } from '../scene/use-ring-scene';
+import type { NetworkScene } from '../scene/use-network-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
 import type { PanelHeading } from './panel-headings';
 
 export interface LabelContext extends KeyLabelContext {
-  readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
+  readonly scene: Pick<NetworkScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
   readonly network: Pick<Network, 'points' | 'links' | 'panels' | 'heal'> & {
     readonly nodes: readonly { readonly box: Box }[];
   };
@@ -50,7 +50,7 @@ export interface LabelContext extends KeyLabelContext {
   readonly movable: string | undefined;
 }
 
-export interface RingLabels {
+export interface NetworkLabels {
   readonly headings: readonly PanelHeading[];
   readonly labels: readonly PlacedLabel[];
   /** Everything that the messages' labels must keep clear of. */
@@ -60,7 +60,7 @@ export interface RingLabels {
 const CUT_MARK_PX = 22;
 const MAX_NAME_CHARACTERS = 12;
 
-export function layOutLabels(context: LabelContext): RingLabels {
+export function layOutLabels(context: LabelContext): NetworkLabels {
   const { frame, headings, docks } = context;
   const occupied = [...occupiedBoxes(context), ...[...docks, ...headings].map(({ box }) => box)];
   const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing(frame.mode) ? frame.layout : undefined);

@@ -8,7 +8,7 @@ import { layoutInsideRing } from './placement-layout';
 import { layoutRegions, MAX_REGIONS } from './region-layout';
 import { layoutStage, type StageLayout, type StageRequest } from './stage-layout';
 
-export type RingMode =
+export type NetworkMode =
   /** Only the nodes and their clients. */
   | 'network'
   /** One panel for each region. A partition cuts the links between the panels. */
@@ -22,21 +22,26 @@ export type RingMode =
   /** A heat map, because there are too many nodes to draw. */
   | 'heat';
 
-export const hasRing = (mode: RingMode): boolean => mode !== 'network' && mode !== 'regions';
-export const hasBand = (mode: RingMode): boolean => hasRing(mode) && mode !== 'walk';
-export const hasNodeColours = (mode: RingMode): boolean => mode === 'placement' || mode === 'tokens';
+export const hasRing = (mode: NetworkMode): boolean => mode !== 'network' && mode !== 'regions';
+export const hasBand = (mode: NetworkMode): boolean => hasRing(mode) && mode !== 'walk';
+export const hasNodeColours = (mode: NetworkMode): boolean => mode === 'placement' || mode === 'tokens';
 
-export const hasShrinkButton = (frame: { mode: RingMode; canShrink: boolean; isCompact: boolean }): boolean =>
+export const hasShrinkButton = (frame: { mode: NetworkMode; canShrink: boolean; isCompact: boolean }): boolean =>
   hasRing(frame.mode) && frame.canShrink && !frame.isCompact;
 
 const MAX_NAMED_TOKENS = 24;
 
 /** Empty if there are too many tokens to label, or under `modulo` placement, which has slots instead. */
-export const tokensToLabel = ({ ring: { tokens, slotOf }, mode }: { readonly ring: Ring; readonly mode: RingMode }) =>
-  hasNodeColours(mode) && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
+export const tokensToLabel = ({
+  ring: { tokens, slotOf },
+  mode,
+}: {
+  readonly ring: Ring;
+  readonly mode: NetworkMode;
+}) => (hasNodeColours(mode) && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : []);
 
 export interface ModeLayout {
-  readonly mode: RingMode;
+  readonly mode: NetworkMode;
   readonly stage: StageLayout;
   /** The nodes' places in the modes `regions` and `tokens`. */
   readonly fixed: NetworkLayout | undefined;

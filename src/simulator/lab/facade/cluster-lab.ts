@@ -98,7 +98,7 @@ export interface FeedThrottle {
   end(): void;
 }
 
-export class RingLab implements ObservableLab {
+export class ClusterLab implements ObservableLab {
   readonly config: Settings;
   readonly seed: number;
   readonly executor: ExecutorName;
@@ -181,16 +181,16 @@ export class RingLab implements ObservableLab {
   }
 
   /** Throws a LabError, leaving nothing running, if the nodes' storage cannot be opened. */
-  static async open(options: OpenOptions, openConductor: OpenConductor): Promise<RingLab> {
+  static async open(options: OpenOptions, openConductor: OpenConductor): Promise<ClusterLab> {
     const early: Feed[] = []; // feed parts that arrive before the lab exists
-    let lab: RingLab | undefined;
+    let lab: ClusterLab | undefined;
     const port = await openConductor(options, (part) => {
       if (lab === undefined) early.push(part);
       else lab.handleFeed(part);
       return lab?.throttle?.afterEvents(part.events);
     });
     const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded });
-    lab = new RingLab(port, trace, options.sessions);
+    lab = new ClusterLab(port, trace, options.sessions);
     for (const part of early) lab.handleFeed(part);
     await lab.queue.progress.waitForPosition(port.opening.part);
     lab.readLinks();

@@ -3,7 +3,7 @@
 import type { ShownLink } from '../scene/link-lines';
 import type { LinkIntent } from './link-intent';
 
-interface RingLinksProps {
+interface NetworkLinksProps {
   readonly links: readonly ShownLink[];
   /** The link under the pointer. `intent` is what a click on it will do. */
   readonly hovered: string | undefined;
@@ -23,7 +23,7 @@ const ACROSS_PARTITION_OPACITY = 0.16;
 const MIN_MARKED_LENGTH = 24;
 const MIN_ARROW_LENGTH = 56;
 
-export function RingLinks({ links, hovered, intent, threatened, scale }: RingLinksProps) {
+export function NetworkLinks({ links, hovered, intent, threatened, scale }: NetworkLinksProps) {
   const cuts = links.filter((link) => link.cut !== 'no' && !link.crossesPartition).length;
   const marks = cuts <= MAX_MARKERS;
   const opacity = marks ? 1 : cuts <= MAX_DASHED ? 0.4 : 0.14;

@@ -1,6 +1,7 @@
-// Text for the what-if dialog: quorum guarantees, availability and staleness.
+// Text for the quorum calculator: quorum guarantees, availability and staleness.
+
+import type { Availability } from '#simulator/analysis/quorum-calculator/partition-availability.ts';
 import type { QuorumPrediction } from '#simulator/analysis/staleness/prediction.ts';
-import type { Availability } from '#simulator/analysis/what-if/partition-availability.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import { durationText } from '../format/numbers';
 

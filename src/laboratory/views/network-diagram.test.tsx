@@ -17,8 +17,8 @@ import { clientProblems, isPluggedInto } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
 import { MovableTokenContext } from './network/scene/movable-token';
+import { NetworkDiagram } from './network-diagram';
 import { boxesOverlap } from './picture/geometry/label-placement';
-import { RingDiagram } from './ring-diagram';
 import { OnStage } from './why/why-button';
 
 const KEY = 'seat:14C';
@@ -36,7 +36,7 @@ function Stage({ compact = false }) {
   return (
     <main data-stage="ring" className="h-full bg-stage">
       <OnStage value>
-        <RingDiagram compact={compact} />
+        <NetworkDiagram compact={compact} />
       </OnStage>
       <FloatingCards />
     </main>

@@ -5,7 +5,7 @@ import { distanceToBox } from '../../picture/geometry/label-placement';
 import { evenAngles } from '../../picture/geometry/ring-geometry';
 import { layoutProblems } from '../../picture/testing/layout-problems';
 import { layoutNetwork } from './network-layout';
-import { hasRing, layOutMode } from './ring-mode';
+import { hasRing, layOutMode } from './network-mode';
 
 it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 'long' }, () => {
   const random = randomStream(1, 'ring modes');

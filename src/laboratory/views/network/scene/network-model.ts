@@ -3,13 +3,13 @@ import type { RequestId } from '#base/ids.ts';
 import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../../common/moment';
 
-export interface RingChoices {
+export interface NetworkChoices {
   readonly selectedRequest?: RequestId | undefined;
   /** The start of a lesson's step. */
   readonly stepFrom?: number | undefined;
 }
 
-export interface RingModel {
+export interface NetworkModel {
   /** The request, while it is open, selected or described by the caption. */
   readonly request: RequestView | undefined;
   /** The same, unless it is only selected. */
@@ -18,10 +18,10 @@ export interface RingModel {
   readonly timed: RequestView | undefined;
 }
 
-export function ringModel(
+export function networkModel(
   { view, selection, caption }: Pick<Moment, 'view' | 'selection' | 'caption'>,
-  { selectedRequest, stepFrom }: RingChoices = {},
-): RingModel {
+  { selectedRequest, stepFrom }: NetworkChoices = {},
+): NetworkModel {
   const given = selection.request && view.requests.recent.get(selection.request);
   const isSelected = given?.request === selectedRequest;
   // Ignore a request from an earlier lesson step, unless it is selected.

@@ -1,4 +1,4 @@
-// The ring's tooltip, placed near the pointer so that it does not cover a node.
+// The network’s tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
@@ -12,9 +12,9 @@ import type { ClusterView, MessageView } from '#simulator/trace/views/views.ts';
 import { type Box, boxAround, placeOverlay } from '../../picture/geometry/label-placement';
 import type { Point, RingLayout } from '../../picture/geometry/ring-geometry';
 import { shownStatusOf } from '../scene/shown-scene';
-import type { Target } from './ring-targets';
+import type { Target } from './pointer-targets';
 
-interface RingTooltipProps {
+interface NetworkTooltipProps {
   /** The text, or the part of the picture to describe. */
   readonly about: string | Target;
   readonly at: Point;
@@ -23,7 +23,7 @@ interface RingTooltipProps {
   readonly scale: number;
 }
 
-export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProps) {
+export function NetworkTooltip({ about, at, layout, boxes, scale }: NetworkTooltipProps) {
   const { view, live } = useView();
   const hidden = useScreen((screen) => screen.hidden);
   const text = typeof about === 'string' ? about : ringTooltipText(about, view, live, hidden);

@@ -4,8 +4,8 @@ import { ChevronDown } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { connectedGroups } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
-import { predictAvailability } from '#simulator/analysis/what-if/partition-availability.ts';
-import type { Faults } from '#simulator/analysis/what-if/request-model.ts';
+import { predictAvailability } from '#simulator/analysis/quorum-calculator/partition-availability.ts';
+import type { Faults } from '#simulator/analysis/quorum-calculator/request-model.ts';
 import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { checkSettings } from '#simulator/lab/settings/validate-settings.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
@@ -24,13 +24,13 @@ import { SegmentedControl } from '../components/segmented-control';
 import { useLab, useView } from '../context/lab-context';
 import { useShows } from '../screen/use-screen';
 import { withFormLabels } from '../settings/validation-text';
+import { explainQuorum, percentText } from './calculator-text';
 import { SideCard } from './side-card';
 import { StalenessPanel } from './staleness';
-import { explainQuorum, percentText } from './what-if-text';
 
 const MAX_KEYS = 2000;
 
-export function WhatIfDialog({ onClose }: { readonly onClose: () => void }) {
+export function CalculatorDialog({ onClose }: { readonly onClose: () => void }) {
   if (useShows('settings')) return <ScenarioEditor onClose={onClose} />;
   return (
     <DialogFrame title="Quorum calculator" onClose={onClose}>
@@ -169,7 +169,7 @@ interface NodeChipProps {
 
 const MAX_NAMED_NODES = 4;
 
-/** A node in the what-if scenario, with a menu to move, isolate, kill or start it. */
+/** A node in the calculator’s scenario, with a menu to move, isolate, kill or start it. */
 function NodeChip({ node, isDown, side, others, onMove, onKill }: NodeChipProps) {
   const isAlone = !isDown && others.some((other) => other.number === side && other.nodes.length === 1);
   const free = 1 + Math.max(-1, side, ...others.map(({ number }) => number));

@@ -20,7 +20,7 @@ import type { NodeGroup } from '../../picture/geometry/node-groups';
 import { clamp, type RangeArc, type RingLayout, rangeArcs } from '../../picture/geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../../picture/geometry/token-positions';
 import { useStableValue } from '../../picture/use-stable-value';
-import { layOutMode, type ModeLayout } from '../layout/ring-mode';
+import { layOutMode, type ModeLayout } from '../layout/network-mode';
 import type { StageRequest } from '../layout/stage-layout';
 import { type Join, joiningNode, joinOf } from './join';
 import { useLargeRing, useShownBeat } from './large-ring';
@@ -28,7 +28,7 @@ import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
 import { partitionSides } from './partition-sides';
 
-export interface RingFrame extends ModeLayout {
+export interface NetworkFrame extends ModeLayout {
   readonly ring: ReturnType<typeof ringOf>;
   readonly nodes: readonly NodeId[];
   /** The nodes that are drawn. They include those removed while down, which can be started to hand off data. */
@@ -115,12 +115,12 @@ function useDrawnNodes(view: ClusterView, step: Scene | undefined) {
 }
 
 /** `isEnlarged` is the user's choice to give the hash ring the stage, or to take it away. */
-export function useRingFrame(
+export function useNetworkFrame(
   size: Size,
   view: ClusterView,
   isCompact: boolean,
   isEnlarged: boolean | undefined,
-): RingFrame {
+): NetworkFrame {
   const lab = useLab();
   const config = useSettingsWithMovedToken(lab.config);
   const lesson = useScreen(({ guide }) => guide);
