@@ -131,13 +131,20 @@ function DetailsSwitch({ adds }: { readonly adds: string }) {
   );
 }
 
-/**
- * Returns the parts that a view leaves out. In a lesson, they are those that its step hides. Elsewhere they are the
- * view's `details`, until the user turns Details on.
- */
-export function useOmittedParts(details: readonly DiagramPart[]): readonly DiagramPart[] {
+/** A view is `brief` until the user turns Details on, and then `detailed`. In a main diagram, its step decides. */
+export type DetailMode = 'brief' | 'detailed' | 'main-diagram';
+
+export interface Detail {
+  readonly mode: DetailMode;
+  /** The parts that the view leaves out. */
+  readonly omitted: readonly DiagramPart[];
+}
+
+/** `details` are the parts that a brief view leaves out. */
+export function useDetail(details: readonly DiagramPart[]): Detail {
   const hidden = useHiddenParts();
   const showsDetails = useUiStore((ui) => ui.showsDetails);
-  if (useContext(MainDiagram)) return hidden;
-  return showsDetails ? NO_PARTS : details;
+
+  if (useContext(MainDiagram)) return { mode: 'main-diagram', omitted: hidden };
+  return showsDetails ? { mode: 'detailed', omitted: NO_PARTS } : { mode: 'brief', omitted: details };
 }

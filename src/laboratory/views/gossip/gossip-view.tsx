@@ -1,7 +1,7 @@
 // The Gossip view: each node's card with its membership table. Details adds a plot of one node's heartbeat and
 // the progress of a suspicion.
 
-import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
 import { type NodeId, nodeId } from '#base/ids.ts';
 import {
@@ -25,7 +25,7 @@ import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import type { ShownView } from '../../playback/view-source';
 import type { DiagramPart } from '../../screen/parts';
-import { MainDiagram, useShows } from '../../screen/use-screen';
+import { useShows } from '../../screen/use-screen';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
 import { CrashButton } from '../common/crash-button';
@@ -33,7 +33,7 @@ import type { Moment } from '../common/moment';
 import { goToNode, MomentRow } from '../common/moment-row';
 import { useMoment, useNarratedChoice } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
-import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { type Detail, useDetail, ViewFrame } from '../common/view-frame';
 import { clamp, MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
 import { gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
@@ -63,22 +63,21 @@ const DETAILS_TEXT = 'every silence, one heartbeat’s plot and the steps of a s
 
 export function GossipView() {
   const isLarge = isLargeCluster(useNodes().length);
-  const omitted = useOmittedParts(DETAILS);
-  const isLesson = useContext(MainDiagram);
-  const hasGrid = isLesson ? !omitted.includes('network') : omitted === DETAILS;
+  const { mode, omitted } = useDetail(DETAILS);
+  const hasGrid = mode === 'main-diagram' ? !omitted.includes('network') : mode === 'brief';
   if (isLarge && hasGrid) return <EpidemicView details={DETAILS_TEXT} />;
 
-  return <GossipTables omitted={omitted} />;
+  return <GossipTables mode={mode} omitted={omitted} />;
 }
 
-function GossipTables({ omitted }: { readonly omitted: readonly DiagramPart[] }) {
+function GossipTables({ mode, omitted }: Detail) {
   const nodes = gossipingNodes({ view: useView().view, nodes: useNodes() });
   // Details shows whole tables, for which the cards of a larger cluster have no room.
-  const maxCards = useContext(MainDiagram) || omitted === DETAILS ? MAX_NODES_WITH_LINKS : MAX_TABLE_COLUMNS;
+  const maxCards = mode === 'detailed' ? MAX_TABLE_COLUMNS : MAX_NODES_WITH_LINKS;
   const hasCards = nodes.length <= maxCards && !omitted.includes('network');
   const moment = useMoment(useThrottledView(!hasCards));
 
-  return <GossipPicture {...{ moment, omitted, hasCards }} />;
+  return <GossipPicture {...{ moment, mode, omitted, hasCards }} />;
 }
 
 /** Returns the displayed cluster view. If `throttles`, it updates only twice a second during live playback. */
@@ -101,14 +100,13 @@ function useThrottledView(throttles: boolean): ShownView {
   return isPlaying ? (held ?? shown) : shown;
 }
 
-interface GossipPictureProps {
+interface GossipPictureProps extends Detail {
   readonly moment: Moment;
-  readonly omitted: readonly DiagramPart[];
   /** If false, the matrix takes the place of the cards. */
   readonly hasCards: boolean;
 }
 
-const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }: GossipPictureProps) {
+const GossipPicture = memo(function GossipPicture({ moment, mode, omitted, hasCards }: GossipPictureProps) {
   const lab = useLab();
   const hasActions = useShows('view-actions');
   const rounds = useShows('current-beat') ? 'selected' : 'any';
@@ -143,7 +141,7 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
       name="gossip"
       headline={gossipHeadlineText(headline)}
       detail={
-        omitted === DETAILS ? (
+        mode === 'brief' ? (
           <span className="@4xl:text-base @7xl:text-xl">{summary}</span>
         ) : (
           <GlossaryText text={gossipDetailText(headline, whole)} />
@@ -153,7 +151,7 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
       details={DETAILS_TEXT}
       footer={
         <>
-          {omitted !== DETAILS && <p className="text-sm text-ink-2 @max-4xl:hidden">{legend}</p>}
+          {mode !== 'brief' && <p className="text-sm text-ink-2 @max-4xl:hidden">{legend}</p>}
           <PlainSelect
             aria-label="Observed node"
             className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
@@ -169,13 +167,16 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
       }
     >
       {(room) => (
-        <GossipPanels {...{ state, whole, focus, round, index, omitted, hasCards, room }} onChoose={chooseFocus} />
+        <GossipPanels
+          {...{ state, whole, focus, round, index, mode, omitted, hasCards, room }}
+          onChoose={chooseFocus}
+        />
       )}
     </ViewFrame>
   );
 });
 
-interface PanelsProps extends Pick<GossipPictureProps, 'omitted' | 'hasCards'> {
+interface PanelsProps extends Pick<GossipPictureProps, 'mode' | 'omitted' | 'hasCards'> {
   readonly index: number;
   readonly round: Round | undefined;
   readonly state: ShownGossip;
@@ -186,7 +187,7 @@ interface PanelsProps extends Pick<GossipPictureProps, 'omitted' | 'hasCards'> {
 }
 
 function GossipPanels(props: PanelsProps) {
-  const { state, focus, round, omitted, hasCards, room, onChoose } = props;
+  const { state, focus, round, mode, omitted, hasCards, room, onChoose } = props;
   const { scale } = useTheme();
   const [isListOpen, setListOpen] = useState(false);
 
@@ -219,7 +220,7 @@ function GossipPanels(props: PanelsProps) {
             // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
             hasVerdict={omitted.includes('headline') && !omitted.includes('legend')}
             subject={focus.subject}
-            hasAllBars={omitted !== DETAILS}
+            hasAllBars={mode !== 'brief'}
             room={{ ...room, width }}
             whole={room}
           />
@@ -239,7 +240,7 @@ function GossipPanels(props: PanelsProps) {
           </div>
         )}
       </div>
-      {omitted !== DETAILS && (
+      {mode !== 'brief' && (
         <details data-controls="" className="mt-2 text-xs" onToggle={(event) => setListOpen(event.currentTarget.open)}>
           <summary className="content-center text-ink-2">All suspicions</summary>
           {isListOpen && <SuspicionList suspicions={state.view.suspicions} />}

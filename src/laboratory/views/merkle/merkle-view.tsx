@@ -15,7 +15,7 @@ import { useShows } from '../../screen/use-screen';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { type MerkleChoice, NOW } from '../../state/view-choices';
 import { useNarratedChoice } from '../common/use-subject';
-import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { useDetail, ViewFrame } from '../common/view-frame';
 import { ADDED_KEYS, addKeys, makeReplicasDiffer, nextStep, replayRound, watchRepair } from './merkle-actions';
 import { MerkleControls } from './merkle-controls';
 import { headlineOf } from './merkle-model';
@@ -46,7 +46,7 @@ export function MerkleView() {
 
   const shown = useMerkle(chosen);
   const { round, lastRound, survey, comparison, pending, problem } = shown;
-  const omitted = useOmittedParts(DETAILS);
+  const { mode, omitted } = useDetail(DETAILS);
   const hasControls = useShows('view-controls');
   const canAddKeys = useShows('view-actions');
   const isBeforeRepair = round !== undefined && shown.progress === 'stored';
@@ -58,7 +58,7 @@ export function MerkleView() {
     const onlyTotals = scene.onlyTotals || round?.bucketsListed.length === 0;
     return { ...parts, scene: { ...scene, onlyTotals, isBeforeRepair } };
   }, [shown.scene, omitted, round, isBeforeRepair]);
-  const detail = useDetailText(shown, omitted !== DETAILS);
+  const detail = useDetailText(shown, mode !== 'brief');
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
 

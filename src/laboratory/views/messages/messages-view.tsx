@@ -11,7 +11,7 @@ import { useHiddenParts, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
-import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { useDetail, ViewFrame } from '../common/view-frame';
 import { scalesFor } from '../picture/picture-layout';
 import { type MessagesCache, messagesModel } from './messages-model';
 import { type Sequence, withoutHiddenParts } from './sequence';
@@ -33,7 +33,7 @@ const LANE_WIDTH = 70;
 const selectMessage = (selectedMessage: MessageId) => useUiStore.getState().select({ selectedMessage });
 
 export function MessagesView() {
-  const isBrief = useOmittedParts(DETAILS).includes('earlier');
+  const isBrief = useDetail(DETAILS).omitted.includes('earlier');
   const steps = useNarration((story) => story.steps);
   const [cache] = useState<MessagesCache>({});
   const { request, headline, sequence: whole } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);

@@ -29,7 +29,7 @@ import { MainDiagram, OnSlide, useScreen, useShows } from '../../screen/use-scre
 import { storageNode } from '../../selectors/subject';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
-import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { useDetail, ViewFrame } from '../common/view-frame';
 import { nodeTile } from '../picture/node-box';
 import { CompactionDiagram } from './compaction-diagram';
 import { compactionsOf } from './compaction-loader';
@@ -93,15 +93,15 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
     ),
   );
 
-  const omitted = useOmittedParts(DETAILS);
-  const choices = { asked, omitted, isMainDiagram: useContext(MainDiagram) };
+  const { mode, omitted } = useDetail(DETAILS);
+  const choices = { asked, omitted, isMainDiagram: mode === 'main-diagram' };
   const { snapshot, isBusy } = useEngineSnapshot(asked, omitted);
   const loader = compactionsOf(useLab());
   useSyncExternalStore(loader.subscribe, () => loader.revision);
   const { headline, compaction, mergeStep, readStep } = storageStep({ caption }, choices, snapshot, loader);
   const imported = snapshot?.engine?.storage.imported;
   const engine = imported === undefined ? snapshot?.engine : undefined;
-  const explanation = snapshot && omitted !== DETAILS ? EXPLANATIONS[snapshot.headline.kind] : undefined;
+  const explanation = snapshot && mode !== 'brief' ? EXPLANATIONS[snapshot.headline.kind] : undefined;
 
   const [isPlaying, onPlaying] = useState(false);
   const headlineText = isPlaying ? operationInProgressText : storageHeadlineText;
@@ -142,7 +142,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
             ) : (
               <CompactionDiagram {...{ compaction, room, omitted, onPlaying }} narratedStep={mergeStep} />
             )}
-            {omitted !== DETAILS && <EngineDetails storage={engine.storage} />}
+            {mode !== 'brief' && <EngineDetails storage={engine.storage} />}
           </section>
         )
       }

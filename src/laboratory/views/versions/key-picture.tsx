@@ -16,7 +16,7 @@ import { describeTombstone } from '../../selectors/tombstones';
 import { askWhy, useUiStore } from '../../state/ui-store';
 import { goToNode, MomentRow } from '../common/moment-row';
 import { useTheme } from '../common/use-theme';
-import { useOmittedParts } from '../common/view-frame';
+import { useDetail } from '../common/view-frame';
 import { describeValueChanges } from '../picture/value-change';
 import { WhyRows } from '../why/why-rows';
 import { ClockComparison, VersionLink } from './clock-comparison';
@@ -41,7 +41,7 @@ const MIN_HEIGHT = 200;
 
 export function KeyVersionsLayout({ followed, room }: { readonly followed: ShownKey; readonly room: Size }) {
   const { model, wholeValueOf } = followed;
-  const omitted = useOmittedParts(DETAILS);
+  const { mode, omitted } = useDetail(DETAILS);
   const { scale } = useTheme();
 
   const [pickedIds, setPickedIds] = useState<readonly string[]>([]);
@@ -53,7 +53,7 @@ export function KeyVersionsLayout({ followed, room }: { readonly followed: Shown
   const relation = pair && compareVersions(pair, model);
 
   // Selecting a version opens its explanation even without Details.
-  const isBrief = omitted === DETAILS;
+  const isBrief = mode === 'brief';
   const hasColumn = !omitted.includes('details') || (isBrief && picked.length > 0);
   const hasGraph = !omitted.includes('graph');
   const isStacked = hasColumn && room.width < TWO_COLUMNS * scale;
