@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
 import { checkMerge } from '#app/entrypoints/testing.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { inPage, openQuiet, showTab } from './support/lab-page';
+import { inPage, openQuiet, operations, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });
@@ -465,4 +465,24 @@ test('a long document shows its lost edit and a made-up value at once, and no ve
   await expect(lost).toHaveText(/^id "r5" › owner "Ana" unchanged "Chloe".*"Ana" ✗ remote’s edit is lost/);
   await expect(madeUp).toContainText('14 ? no side wrote this');
   for (const row of [lost, madeUp]) await expect(row).toBeInViewport({ ratio: 1 });
+});
+
+test('a merge that brings back a removed item leads to the debugger', async ({ page }) => {
+  const mergeFunction = 'function merge(base, a, b) { return [...new Set([...a, ...b])]; }';
+  await openQuiet(page, { nodes: 3, conflicts: 'merge', mergeFunction });
+  await inPage(page, async (lab) => {
+    await lab.client('phone').put('cart', ['pen', 'ink']);
+    await lab.client('laptop').get('cart');
+    await lab.client('phone').put('cart', ['ink']);
+    await lab.client('laptop').put('cart', ['pen', 'ink', 'cup']);
+    await lab.client('phone').get('cart');
+    await lab.runFor(200);
+  });
+  await operations(page).last().getByRole('button').first().click();
+  await operations(page).last().getByRole('button', { name: 'Why?' }).click();
+
+  const answer = page.getByRole('region', { name: 'Why', exact: true });
+  await expect(answer).toContainText(/the removed “pen” is back.*the built-in merge/);
+  await answer.getByRole('button', { name: 'Debug this conflict' }).click();
+  await expect(page.getByText('These are the siblings of "cart" on the cluster.')).toBeVisible();
 });

@@ -1,6 +1,6 @@
 // Completing an exercise from start to finish, by touch on a phone and by keyboard.
 import type { Page } from '@playwright/test';
-import { client, clientTab, inPage, networkNode, nodeRow, operations, viewTab } from './support/lab-page';
+import { client, clientTab, inPage, networkNode, nodeRow, operations, toast, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });
@@ -163,3 +163,32 @@ test('in Failure detection, a click in Gossip cuts or heals a link', {
     await expect(page.locator('[data-view=gossip] [data-cut="n1-n2"]')).toHaveCount(cuts);
   }
 });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last();
+
+test('an exercise has the steppers only if it allows other quorums', { tag: '@nightly' }, async ({ page }) => {
+  await page.goto('/#exercise=read-quorums');
+  await expect(button(page, 'Raise R')).toBeVisible();
+  await page.goto('/#exercise=two-truths');
+  await expect(page.getByRole('banner')).toContainText('N3 R2 W2');
+  await expect(button(page, 'Raise R')).toBeHidden();
+});
+
+  test('in an exercise, Undo takes back a command, which then no longer counts, and stops at the start', async ({
+    page,
+  }) => {
+    await page.goto('/#exercise=two-truths');
+    await expect(card(page)).toContainText('0 commands');
+    await inPage(page, (lab) => lab.pause());
+    await button(page, 'Isolate n1').dispatchEvent('click');
+    await expect(card(page)).toContainText('1 command ·');
+
+    await button(page, 'Undo isolate n1').click();
+    await expect(toast(page).filter({ hasText: 'Undone: isolate n1' })).toBeVisible();
+    await expect(card(page)).toContainText('0 commands');
+    await expect(button(page, 'Undo')).toHaveAttribute('title', /start of the exercise/);
+    expect(await inPage(page, (lab) => lab.wipe('n1').catch(({ code }) => code))).toBe('not-allowed');
+
+    await button(page, 'Isolate n2').dispatchEvent('click');
+    await expect(card(page)).toContainText('1 command ·');
+  });

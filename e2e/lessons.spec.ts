@@ -295,3 +295,13 @@ test.describe('a write survives a reload', () => {
     await expectWrite(page);
   });
 });
+
+test('a partition side’s summary hides the read result while a lesson asks the student to predict it', {
+  tag: '@nightly',
+}, async ({ page }) => {
+  const lesson = JSON.parse(readFileSync('src/course/content/lessons/sloppy-quorums.json', 'utf8'));
+  const [partition, write, read] = lesson.steps;
+  const steps = [{ do: [...partition.do, ...write.do], say: 'Two sides.', show: { key: 'price' } }, read];
+  await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...lesson, name: 'side-cards', steps }))}`);
+  await expect(page.locator('[data-side="Side A"]')).toContainText('read: ?');
+});

@@ -120,11 +120,3 @@ test('projector mode keeps the ring large, and every view keeps Put in place and
   await page.setViewportSize({ width: 1366, height: 650 });
   for (const name of ['Put', 'Lower R', 'Crash n5']) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });
-
-test('an exercise has the steppers only if it allows other quorums', { tag: '@nightly' }, async ({ page }) => {
-  await page.goto('/#exercise=read-quorums');
-  await expect(button(page, 'Raise R')).toBeVisible();
-  await page.goto('/#exercise=two-truths');
-  await expect(header(page)).toContainText('N3 R2 W2');
-  await expect(button(page, 'Raise R')).toBeHidden();
-});

@@ -1,7 +1,6 @@
 // The ring during a partition: sides, clients and hints, on screen and in a saved diagram.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { inPage, nodeRow, openQuiet } from './support/lab-page';
 import { clippedTexts, drawnTexts, smallTexts, watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
@@ -57,14 +56,4 @@ test('a hint is labelled with its owner and delivered after the partition heals'
 
   await inPage(page, (lab) => lab.runFor(10_000));
   await expect(page.locator('[data-hints]')).toHaveCount(0);
-});
-
-test('a partition side’s summary hides the read result while a lesson asks the student to predict it', {
-  tag: '@nightly',
-}, async ({ page }) => {
-  const lesson = JSON.parse(await readFile('src/course/content/lessons/sloppy-quorums.json', 'utf8'));
-  const [partition, write, read] = lesson.steps;
-  const steps = [{ do: [...partition.do, ...write.do], say: 'Two sides.', show: { key: 'price' } }, read];
-  await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...lesson, name: 'side-cards', steps }))}`);
-  await expect(page.locator('[data-side="Side A"]')).toContainText('read: ?');
 });

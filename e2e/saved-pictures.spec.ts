@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { execa } from 'execa';
-import { requireProgram } from '#course/classroom/testing/redis-server.ts';
+import { requireProgram } from '#base/testing/programs.ts';
 import { inPage, openQuiet, stageView, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 

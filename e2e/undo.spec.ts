@@ -228,29 +228,6 @@ test('nothing changes if the earlier state cannot be saved', async ({ page }) =>
   expect(await commandsOf(page)).toEqual(['cart', 'shelf']);
 });
 
-test.describe(() => {
-  test.use({ simulated: true });
-
-  test('in an exercise, Undo takes back a command, which then no longer counts, and stops at the start', async ({
-    page,
-  }) => {
-    await page.goto('/#exercise=two-truths');
-    const card = page.getByRole('complementary', { name: 'Exercise' });
-    await expect(card).toContainText('0 commands');
-    await inPage(page, (lab) => lab.pause());
-    await button(page, 'Isolate n1').dispatchEvent('click');
-    await expect(card).toContainText('1 command ·');
-
-    await undo(page, 'isolate n1');
-    await expect(card).toContainText('0 commands');
-    await expect(button(page, 'Undo')).toHaveAttribute('title', /start of the exercise/);
-    expect(await inPage(page, (lab) => lab.wipe('n1').catch(({ code }) => code))).toBe('not-allowed');
-
-    await button(page, 'Isolate n2').dispatchEvent('click');
-    await expect(card).toContainText('1 command ·');
-  });
-});
-
 test('a long Undo asks first, shows its progress, and can be cancelled', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(4 * 3_600_000));

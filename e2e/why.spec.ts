@@ -97,25 +97,6 @@ test('a remedy has its rule, plays from its first difference, and is the second 
   await expect(page.locator('[data-comparison=finished] [data-design]')).toHaveText([/R = 1, W = 1/, /R = 2, W = 2/]);
 });
 
-test('a merge that brings back a removed item leads to the debugger', async ({ page }) => {
-  const mergeFunction = 'function merge(base, a, b) { return [...new Set([...a, ...b])]; }';
-  await openQuiet(page, { nodes: 3, conflicts: 'merge', mergeFunction });
-  await inPage(page, async (lab) => {
-    await lab.client('phone').put('cart', ['pen', 'ink']);
-    await lab.client('laptop').get('cart');
-    await lab.client('phone').put('cart', ['ink']);
-    await lab.client('laptop').put('cart', ['pen', 'ink', 'cup']);
-    await lab.client('phone').get('cart');
-    await lab.runFor(200);
-  });
-  await operations(page).last().getByRole('button').first().click();
-  await operations(page).last().getByRole('button', WHY).click();
-
-  await expect(answer(page)).toContainText(/the removed “pen” is back.*the built-in merge/);
-  await answer(page).getByRole('button', { name: 'Debug this conflict' }).click();
-  await expect(page.getByText('These are the siblings of "cart" on the cluster.')).toBeVisible();
-});
-
 test('the remedy for siblings is Resolve', async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
   await inPage(page, async (lab) => {

@@ -1,20 +1,11 @@
-// Finds the programs that tests need, and starts a real redis-server on loopback.
+// Starts a real redis-server on loopback.
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { execa, execaSync } from 'execa';
+import { execa } from 'execa';
+import { isInstalled } from '#base/testing/programs.ts';
 
-export const isInstalled = (program: string): boolean => execaSync(program, ['-v'], { reject: false }).exitCode === 0;
 export const hasRedis = (): boolean => isInstalled('redis-server');
-
-/** Skips the test if the program is missing, or fails it in CI. */
-export function requireProgram(program: string, skip: () => void): void {
-  if (isInstalled(program)) return;
-  const message = `${program} is not installed, so nothing was tested with it.`;
-  if (process.env.CI === 'true') throw new Error(message);
-  process.stdout.write(`SKIPPED: ${message}\n`);
-  skip();
-}
 
 export async function freePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
