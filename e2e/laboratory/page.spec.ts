@@ -1,0 +1,420 @@
+// Basic mouse and keyboard interactions, and the feedback the page gives.
+import type { Locator } from '@playwright/test';
+import {
+  clickOnNetwork,
+  client,
+  clientTab,
+  inPage,
+  lasso,
+  liveNodes,
+  networkLink,
+  networkNode,
+  nodeName,
+  nodeRow,
+  openPage,
+  openQuiet,
+  operations,
+  putByHand,
+  showDetails,
+  showNodeDetails,
+  showTab,
+  showVersions,
+  stageView,
+  toast,
+  toggleLine,
+} from '../support/lab-page';
+import { expect, test } from '../support/test';
+
+test.use({ viewport: { width: 1920, height: 950 } });
+
+test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', async ({
+  page,
+}) => {
+  await openPage(page);
+  await putByHand(page, 'cart:bob', '["pen"]');
+  const put = operations(page).last();
+  await expect(put).toContainText(/put cart:bob .*?ok · 2 acks \(W=2\)/);
+  await toggleLine(put, true);
+  // The replicas that responded, in the order of the ring.
+  for (const role of ['coordinator', 'replica']) await expect(put).toContainText(new RegExp(`n\\d${role}✓`));
+  await toggleLine(put, false);
+
+  const preference = await inPage(page, (lab) =>
+    [...lab.view('requests').recent.values()].flatMap(({ preference }) => preference),
+  );
+  await expect(page.locator('[data-figure=ring]')).toContainText('cart:bob');
+  await expect(page.locator('[data-rank]')).toHaveText(preference);
+  await showVersions(page);
+  await showDetails(page);
+  const holders = page.locator('[aria-label=Replicas] > li');
+  await expect(holders).toHaveText([new RegExp(`^${preference.toSorted().join(' ')} Stored D1 `)]);
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*pen/);
+
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(operations(page).last()).toContainText(/get cart:bob → penok · 2 replies \(R=2\)/);
+  await expect(client(page)).toContainText('phone has context n1:1 from its last get');
+  await client(page).getByLabel('Value').fill('["pen","ink"]');
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D2.*pen, ink/);
+  await expect(client(page)).toContainText('phone has context n1:2 from its last put');
+  await expect(holders.locator('[data-reply]')).toHaveText(['D2']);
+});
+
+test('a put and a get work by keyboard, and Space activates the focused button', { tag: '@nightly' }, async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await client(page).getByLabel('Key').focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('keys');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('only k? and 1 c');
+  await client(page).getByLabel('Key').focus();
+  await page.keyboard.press('Enter');
+  await expect(operations(page).last()).toContainText(/put keys .*?ok · 2 acks \(W=2\)/);
+  await showVersions(page);
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*only k\? and 1 c/);
+
+  await client(page).getByRole('button', { name: 'Put', exact: true }).focus();
+  await page.keyboard.press('Tab');
+  await expect(client(page).getByRole('button', { name: 'Get', exact: true })).toBeFocused();
+  await page.keyboard.press(' ');
+  await expect(operations(page).last()).toContainText(/get keys .*?ok · 2 replies \(R=2\)/);
+  expect(await inPage(page, (lab) => lab.status().transport)).toBe('on-demand');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('the details of a paused node say since when it is paused', { tag: '@nightly' }, async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart', 'pen');
+  await nodeName(page, 'n1').click();
+  await page.getByRole('menuitem', { name: 'Pause n1' }).click();
+  await showNodeDetails(page, 'n1');
+  await expect(page.getByText(/^paused since/)).toBeVisible();
+});
+
+test('a deleted key is reported as not found', async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'gone', 'soon');
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(client(page)).toContainText('from its last get');
+  await client(page).getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(operations(page).last()).toContainText(/delete gone .*?ok · 2 acks \(W=2\)/);
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(operations(page).last()).toContainText(/get gone .*?not found · 2 replies \(R=2\)/);
+});
+
+test('loading the sample data shows six keys on the ring and in the key list', { tag: '@nightly' }, async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await page.getByRole('button', { name: 'Cluster' }).click();
+  await page.getByRole('menuitem', { name: 'Load sample data' }).click();
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
+  await expect(page.locator('[data-ring] :is([data-key], circle[data-part=key])')).toHaveCount(6);
+  await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /put .*ok · 2 acks \(W=2\)/));
+  await showTab(page, 'Versions');
+  await stageView(page, 'Versions').getByRole('heading', { level: 2 }).getByRole('button').click();
+  await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
+  await page.keyboard.press('Escape');
+  await showTab(page, 'Overview');
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
+  await clickOnNetwork(page, page.locator('[data-ring] [data-key-name="session:5678"] text'));
+  await showTab(page, 'Versions');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText('active');
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(operations(page).last()).toContainText(/get session:5678 .*?ok/);
+});
+
+test('clicking a link cuts or heals both directions; clicking an arrowhead affects one direction', async ({ page }) => {
+  await openQuiet(page);
+  const link = networkLink(page, 'n1-n3');
+  const cutLinks = () => inPage(page, (lab) => [...lab.view('links').cut.keys()].sort());
+  await clickOnNetwork(page, link);
+  await expect(link).toHaveAttribute('data-cut', 'both');
+  await page.mouse.down({ clickCount: 2 }); // second click of a double click
+  await page.mouse.up({ clickCount: 2 });
+  await inPage(page, (lab) => lab.runFor(1));
+  expect(await cutLinks()).toEqual(['n1>n3', 'n3>n1']);
+  await expect(page.getByRole('img', { name: 'The link between n1 and n3 is cut.' })).toBeVisible();
+
+  await clickOnNetwork(page, link);
+  await expect(link).toHaveAttribute('data-cut', 'no');
+  expect(await cutLinks()).toEqual([]);
+
+  const { x = 0, y = 0, width = 0, height = 0 } = (await link.locator('path').nth(1).boundingBox()) ?? {};
+  await page.mouse.click(x + 0.94 * width, y + 0.94 * height); // just outside n3's card, below and right of n1's
+  await expect(link).toHaveAttribute('data-cut', 'forth');
+  expect(await cutLinks()).toEqual(['n1>n3']);
+  await page.keyboard.press('u');
+  await expect(link).toHaveAttribute('data-cut', 'no');
+  await expect(toast(page)).toContainText('Undone: cut n1 → n3');
+});
+
+test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
+  await openQuiet(page);
+  const { x = 0, y = 0, width = 0, height = 0 } = (await networkNode(page, 'n1').boundingBox()) ?? {};
+  await page.mouse.move(x + width + 15, y);
+  await page.mouse.down();
+  await page.mouse.move(x + width + 15, y + height + 15, { steps: 5 });
+  await page.mouse.move(x, y + height + 15, { steps: 5 });
+  await page.mouse.up();
+  await expect(page.locator('[data-link^="n1-"][data-cut=both]')).toHaveCount(4);
+  await expect(page.locator('[data-cut=both]')).toHaveCount(4);
+  await page.getByRole('button', { name: /^Undo cut \d+ links$/ }).click();
+  await expect(page.locator('[data-cut=both]')).toHaveCount(0);
+});
+
+test('a node can be killed and started from the ring, from its card and with the K key', async ({ page }) => {
+  await openQuiet(page);
+  const isDown = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  const isLive = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
+  await clickOnNetwork(page, networkNode(page, 'n2'));
+  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
+  await isDown();
+  await expect(nodeRow(page, 'n2')).toContainText('down');
+  await clickOnNetwork(page, networkNode(page, 'n2'));
+  await page.getByRole('menuitem', { name: 'Restart n2' }).click();
+  await isLive();
+
+  await nodeRow(page, 'n2').getByRole('button', { name: 'Crash n2' }).click();
+  await isDown();
+  await nodeRow(page, 'n2').getByRole('button', { name: 'Restart n2' }).click();
+  await isLive();
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('k');
+  await expect(toast(page)).toContainText('Select a node first');
+  await page.keyboard.press('2');
+  await page.keyboard.press('k');
+  await isDown();
+  expect(await inPage(page, (lab) => lab.view('nodes').get('n2' as never)?.state)).toBe('dead');
+  await page.keyboard.press('k');
+  await isLive();
+});
+
+test('a node’s card makes room for a menu that opens after it', async ({ page }) => {
+  await openQuiet(page);
+  await page.keyboard.press('2');
+  await expect(page.getByText('0 hints for other nodes')).toBeVisible();
+  // A menu that loads late appears after the click, so the card must not rely on that event.
+  await page.evaluate(() =>
+    window.addEventListener('click', (event) => event.stopPropagation(), { capture: true, once: true }),
+  );
+  await clickOnNetwork(page, networkNode(page, 'n2'));
+
+  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
+  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+});
+
+test('a write that misses its quorum shows which replicas responded and how many were required', async ({ page }) => {
+  await openQuiet(page, { hintedHandoff: false });
+  await inPage(page, (lab) => lab.partition([['n1', 'n3'], ['n2'], ['n4'], ['n5']])); // of the key's replicas, the client reaches n3
+  await putByHand(page, 'alone', '1');
+  const row = operations(page).last();
+  await expect(row).toContainText(/put alone .*?(unknown|failed|unavailable)/);
+  await expect(row).toContainText(/1 ack \(W=2\)|needs 2/);
+  await toggleLine(row, true);
+  await expect(row.getByRole('row').filter({ hasText: '✓' })).toHaveCount(1);
+});
+
+test('the gossip tab shows who suspects a killed node, who confirmed it, and that it is up again', async ({ page }) => {
+  await openQuiet(page);
+  await showTab(page, 'Gossip');
+  await showDetails(page);
+  await inPage(page, (lab) => lab.runFor(2000));
+  await page.locator('[data-observer=n1][data-subject=n3]').press('Enter');
+  await page.getByRole('button', { name: 'Crash n3 and watch' }).click();
+  await expect(page.getByRole('heading', { name: 'n3 is down, but no peer suspects it yet' })).toBeVisible();
+  await inPage(page, (lab) => lab.runFor(2000));
+  const ofN3 = page.locator('[data-subject=n3]');
+  await expect(nodeRow(page, 'n3')).toContainText('down'); // the list shows the real state before peers detect it
+  await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
+
+  // Advance until a node that suspects n3 has one of the two confirmations it needs.
+  const suspectingNode = await inPage(page, async (lab) => {
+    for (let i = 0; i < 2000; i++) {
+      for (const [node, beliefs] of lab.view('membership')) {
+        for (const [of, { status, confirmers }] of beliefs) {
+          if (of === 'n3' && status === 'suspected' && confirmers.length === 1) return node;
+        }
+      }
+      await lab.runFor(2);
+    }
+    return undefined;
+  });
+  const belief = page.locator(`[data-observer=${suspectingNode}][data-subject=n3]`);
+  await expect(belief).toHaveAttribute('data-state', 'suspected');
+  await expect(page.locator(`[data-view=gossip] [data-node=${suspectingNode}]`)).toContainText('suspects n3');
+  await belief.click();
+  await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
+  await expect(belief).toHaveAccessibleName(/^n3 in n\d’s table: heartbeat \d+, suspected/);
+  await expect(belief).toHaveAccessibleDescription(
+    new RegExp(`^${suspectingNode} has suspected n3 for .*; n\\d confirmed: 1 of 2\\.$`),
+  );
+
+  await inPage(page, (lab) => lab.runFor(5000));
+  await expect(ofN3.and(page.locator('[data-state=down]'))).toHaveCount(4);
+  await inPage(page, async (lab) => {
+    await lab.start('n3');
+    await lab.runFor(5000);
+  });
+  await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
+});
+
+test('writes on both sides of a lasso-drawn partition create siblings, which the conflict dialog resolves', {
+  tag: '@main',
+}, async ({ page }) => {
+  await openQuiet(page);
+  await lasso(page, ['n1', 'n2']);
+  await expect(page.locator('[data-cut=both]')).toHaveCount(6);
+  for (const [name, node, value] of [
+    ['phone', 'n1', '["left"]'],
+    ['laptop', 'n4', '["right"]'],
+  ] as const) {
+    await clientTab(page, name).click();
+    await client(page).getByRole('button', { name: /^via / }).click();
+    await page.getByRole('menuitemcheckbox', { name: node }).click();
+    await putByHand(page, 'cart:alice', value);
+    await expect(operations(page).filter({ hasText: 'ok · 2 acks (W=2)' })).toHaveCount(node === 'n1' ? 1 : 2);
+  }
+  await page.getByRole('button', { name: 'heal 6 links' }).click();
+  await expect(page.locator('[data-cut=both]')).toHaveCount(0);
+  await inPage(page, (lab) => lab.runFor(20_000)); // wait for hinted handoff
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(operations(page).last()).toContainText(/get cart:alice .*?2 siblings/);
+  await showTab(page, 'Versions');
+  await showDetails(page);
+  await expect(page.locator('[data-version][data-status=sibling]')).toHaveCount(2);
+
+  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
+  const colourOf = (element: Locator) => element.evaluate((each) => getComputedStyle(each).color);
+  for (const value of ['left', 'right'])
+    expect(await colourOf(dialog.getByRole('listitem').getByText(`["${value}"]`, { exact: true }))).toBe(
+      await colourOf(page.locator(`[data-version] [title=${value}]`)),
+    );
+  await expect(dialog.getByRole('listitem')).toHaveCount(2);
+  const merged = await dialog.getByRole('textbox').inputValue();
+  expect((JSON.parse(merged) as string[]).toSorted()).toEqual(['left', 'right']);
+  await dialog.getByRole('button', { name: 'Put merged value' }).click();
+  await expect(dialog).toBeHidden();
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(
+    new RegExp(`^D3.*${JSON.parse(merged).join(', ')}`),
+  );
+  await inPage(page, (lab) => lab.whenIdle());
+  const holders = page.locator('[aria-label=Replicas] > li');
+  await expect(holders.first()).toContainText('Stored D3');
+  await expect(
+    holders.filter({ hasNot: page.locator('[data-reply]', { hasText: /^D3/ }), hasNotText: 'fallback' }),
+  ).toHaveCount(0);
+});
+
+test('the event feed describes events, and clicking one jumps to its time', async ({ page }) => {
+  await openQuiet(page);
+  await inPage(page, (lab) => lab.runFor(1500));
+  await clickOnNetwork(page, networkLink(page, 'n2-n3'));
+  await inPage(page, (lab) => lab.runFor(500));
+  await showTab(page, 'Events');
+  const row = page.getByRole('list', { name: 'Events, newest last' }).getByText('The link n2 → n3 is cut');
+  await expect(row).toBeVisible();
+  await row.click();
+  await expect(page.getByText('You are viewing the past')).toBeVisible();
+  await expect(page.getByTestId('lab-clock')).toHaveText('1.500 s');
+});
+
+test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', async ({
+  page,
+  context,
+}) => {
+  await openQuiet(page, { w: 3 }, { seed: 42 });
+  await page.getByRole('button', { name: /5 nodes.*N3/ }).click();
+  const dialog = page.getByRole('dialog', { name: 'Settings of this cluster' });
+  await expect(dialog).toContainText('read-only');
+  await expect(dialog.getByRole('region', { name: 'Quorums' })).toContainText(/W: write quorum\s*3/);
+  await expect(dialog.getByRole('region', { name: 'Run' })).toContainText(/Seed\s*42/);
+  await expect(dialog.locator('input, select, textarea')).toHaveCount(0);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await dialog.getByRole('button', { name: 'Copy as JSON' }).click();
+  await expect(toast(page)).toContainText('copied to the clipboard');
+  const same = await page.evaluate(async () => {
+    const { config, seed } = JSON.parse(await navigator.clipboard.readText());
+    const lab = await window.ringside?.create(config, { seed, executor: 'in-process' });
+    return [lab?.config.w, lab?.seed];
+  });
+  expect(same).toEqual([3, 42]);
+  await page.getByRole('button', { name: /5 nodes.*N3/ }).click();
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+});
+
+test('the new cluster form rejects R > N with a reason and keeps the old cluster until R is corrected', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await inPage(page, (lab) => lab.put('old', 'still here'));
+  await page.getByRole('button', { name: 'Cluster' }).click();
+  await page.getByRole('menuitem', { name: 'New cluster…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await dialog.getByLabel('R: read quorum').fill('4');
+  await dialog.getByRole('button', { name: 'Create cluster' }).click();
+  await expect(dialog.getByRole('alert')).toContainText('r is 4 but n is 3: r must not exceed n');
+  expect(await inPage(page, async (lab) => (await lab.get('old')).siblings)).toEqual(['still here']);
+
+  await dialog.getByLabel('R: read quorum').fill('1');
+  await dialog.getByLabel('Nodes', { exact: false }).first().fill('4');
+  await dialog.getByRole('button', { name: 'Create cluster' }).click();
+  await expect(dialog).toBeHidden();
+  await expect(liveNodes(page)).toHaveCount(4);
+  await expect(page.getByRole('banner')).toContainText(/4 nodes.*N3R1W2/);
+});
+
+test('the user can switch from Web Workers to Simulation mode and back, and no error is shown', async ({ page }) => {
+  await openPage(page);
+  await page.evaluate(() => {
+    const alarming = window as typeof window & { alarms: string[] };
+    alarming.alarms = [];
+    new MutationObserver(() => {
+      for (const alert of document.querySelectorAll('[role=alert]')) alarming.alarms.push(alert.textContent);
+    }).observe(document.body, { subtree: true, childList: true });
+  });
+  for (const [name, workers] of [
+    ['Simulation', 0],
+    ['Workers', 5],
+  ] as const) {
+    await page.getByRole('button', { name: 'Cluster' }).click();
+    await page.getByRole('menuitem', { name: 'New cluster…' }).click();
+    await page.getByText('More settings').click();
+    await page.getByRole('radio', { name }).click();
+    await page.getByRole('button', { name: 'Create cluster' }).click();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(page.getByRole('banner').getByText('Simulation')).toHaveCount(name === 'Simulation' ? 1 : 0);
+    await expect(liveNodes(page)).toHaveCount(5);
+    await putByHand(page, 'where', name);
+    await expect(operations(page).last()).toContainText(/put where .*?ok · 2 acks \(W=2\)/);
+    await expect.poll(() => page.workers().filter((each) => each.url().includes('node.worker')).length).toBe(workers);
+  }
+  expect(await page.evaluate(() => (window as typeof window & { alarms: string[] }).alarms)).toEqual([]);
+});
+
+test('clusters requested at the same time are created one after another', { tag: '@nightly' }, async ({ page }) => {
+  await openPage(page);
+  await page.evaluate(() =>
+    Promise.all([window.ringside?.create({ nodes: 3 }), window.ringside?.create({ nodes: 4, r: 1 })]),
+  );
+  await expect(liveNodes(page)).toHaveCount(4);
+  expect(await inPage(page, async (lab) => (await lab.put('k', 'v')).outcome)).toBe('ok');
+  await expect.poll(() => page.workers().filter((each) => each.url().includes('node.worker')).length).toBe(4);
+});
+
+test('the command palette finds and runs an action', async ({ page }) => {
+  await openQuiet(page);
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('isolate n4');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-link][data-cut=both]')).toHaveCount(4);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog', { name: 'Ringside' })).toContainText('Play or pause');
+});

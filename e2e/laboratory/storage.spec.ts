@@ -1,0 +1,226 @@
+// The Storage view shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
+import {
+  client,
+  inPage,
+  openQuiet,
+  operations,
+  showDetails,
+  showTab,
+  toast,
+  toggleLine,
+  viewTab,
+} from '../support/lab-page';
+import { expect, test } from '../support/test';
+
+test('the Storage view shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
+  page,
+}) => {
+  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await showTab(page, 'Storage');
+  const engine = page.getByRole('region', { name: 'Engine' });
+  await expect(engine).toContainText('no SSTables yet');
+  await inPage(page, (lab) => lab.put('pen', 1, { w: 3 }));
+  await expect(engine).toContainText('of 16.0 KiB');
+  await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
+  await expect(engine.locator('[data-table]').first()).toBeVisible();
+  await expect(engine).toContainText('new file, sorted by key');
+
+  await inPage(page, (lab) => lab.get('fill2', { via: 'n1' }));
+  const view = page.locator('[data-view=storage]');
+  await expect(view.locator('[data-headline]')).toContainText('found “fill2” in');
+  await expect(engine.locator('[data-entry="d/fill2"]').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Show n1' }).click();
+  await page.getByLabel('Key to follow').fill('zzz');
+  await expect(view.locator('[data-headline]')).toContainText('n1 would not find “zzz”');
+
+  await showDetails(page);
+  await view.getByRole('button', { name: 'Crash n1' }).click();
+  await expect(engine.locator('[data-place=memtable]')).toContainText('Empty: erased by the crash');
+  await expect(view).toContainText('replayed on startup');
+  await expect(engine.locator('[data-place=log] [data-entry]').first()).toBeVisible();
+  await inPage(page, (lab) => lab.wipe('n1'));
+  await expect(view).toContainText('its disk is empty');
+});
+
+test('the Storage view shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
+  page,
+}) => {
+  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await showTab(page, 'Storage');
+  const engine = page.getByRole('region', { name: 'Engine' });
+  const caption = page.locator('[data-caption]');
+  await page.getByRole('button', { name: 'Write until n1 compacts' }).click();
+  await expect(engine.locator('[data-compaction=input]')).toHaveText(Array(4).fill(/deleted/));
+  await expect(engine.locator('[data-fate=kept]')).toHaveCount(8);
+  await expect(engine.locator('[data-fate=dropped]').first()).toContainText(/^\w+\d\d €,.*dropped$/);
+  await expect(caption).toHaveText(/^n1 has merged 4 SSTables into \d and dropped \d obsolete entries/);
+
+  await showDetails(page);
+  await expect(engine).toContainText(/last compaction .* obsolete versions? dropped/);
+  expect((await inPage(page, (lab) => lab.get('fill1'))).siblings).toHaveLength(1);
+
+  await page.getByRole('button', { name: 'Read from an SSTable' }).click();
+  const read = page.getByRole('region', { name: 'Last read' });
+  await expect(read.getByRole('listitem').last()).toContainText(/SSTable \d+: Found: Bloom filter match; block/);
+  await expect(engine.locator('[data-filter]').filter({ hasText: 'Every tested bit is 1“maybe”' })).toHaveCount(1);
+
+  await page.setViewportSize({ width: 1366, height: 900 });
+  await page.getByRole('checkbox', { name: /^Details/ }).uncheck(); // its label is then longer
+  const ruledOut = page.getByRole('button', { name: 'Read a ruled-out key' });
+  const disk = page.getByRole('button', { name: 'Disk', exact: true });
+  await expect(async () => {
+    expect((await ruledOut.boundingBox())?.y, 'the tools fit in one row').toBe((await disk.boundingBox())?.y);
+  }).toPass({ timeout: 30_000 });
+  await showDetails(page);
+  await ruledOut.click();
+  await expect(engine.locator('[data-filter]').filter({ hasText: '“absent”' }).first()).toBeVisible();
+
+  // A paused lab is at the end of the get, whose steps are captions like any other.
+  await expect(async () => {
+    await page.getByRole('slider', { name: 'Position in the story' }).press('ArrowLeft');
+    expect(await caption.textContent()).toMatch(/^The Bloom filter of SSTable \d+ says “maybe”, so n1 reads one block/);
+  }).toPass({ intervals: [0] });
+});
+
+test('two presses of “Write until” in a paused lab run in turn, and create no siblings', async ({ page }) => {
+  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await showTab(page, 'Storage');
+  await inPage(page, (lab) => lab.pause());
+  const buttons = page.getByRole('button', { name: /^Write until n1/ });
+  await expect(buttons).toHaveCount(2);
+  await buttons.evaluateAll((all) => {
+    for (const each of all) (each as HTMLElement).click();
+  });
+
+  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'CompactionEnded' }).length)).toBeGreaterThan(0);
+  const siblingCounts = await inPage(page, (lab) =>
+    lab.events().flatMap((event) => (event.kind === 'RequestAnswered' ? event.siblings?.length : [])),
+  );
+  expect(new Set(siblingCounts)).toEqual(new Set([1]));
+});
+
+test('a flush moves the entries from the memtable into the file, and then nothing moves', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await showTab(page, 'Storage');
+  await page.evaluate(() => {
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function record(this: HTMLElement, keyframes, options) {
+      if (keyframes !== null && 'translate' in keyframes) this.dataset.travelled = '';
+      return animate.call(this, keyframes, options);
+    };
+  });
+
+  await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
+  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^fill1/, /^fill2/, /^fill3/]);
+  await expect(page.locator('[data-place=immutable]')).toContainText('emptied, to free its memory');
+  const running = () =>
+    page.locator('[data-view=storage]').evaluate((view) => view.getAnimations({ subtree: true }).length);
+  await expect.poll(running).toBe(0);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('the Storage view shows a read’s path without scrolling, and can show the engine at an earlier flush', {
+  tag: '@nightly',
+}, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openQuiet(page, { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
+  await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
+  await inPage(page, async (lab) => {
+    for (let i = 1; i <= 11; i++) {
+      await lab.put(`cart ${i}`, `In this cart are ${i} pens, a bottle of ink, and paper for letters.`);
+      await lab.put(`user ${i}`, `This user has written ${i} letters and waits for the answers.`);
+    }
+    await lab.get('order 157');
+  });
+  const view = page.locator('[data-view=storage]');
+  await expect(view.locator('[data-step]')).toHaveText([/^Not here/, 'not read', 'not read', 'one block read']);
+  await expect(view.locator('[data-filter]')).toHaveText([/“absent”/, /“absent”/, /“maybe”/]);
+  await expect(view.locator('[data-step=false-positive]')).toBeInViewport({ ratio: 1 });
+
+  await showDetails(page);
+  await expect(view.locator('[data-part=bloom]').last()).toHaveText(/^Bits of block \d+$/);
+  await view.getByText('last flush').getByRole('button').first().click();
+  await expect(view.locator('[data-table]')).toHaveCount(2);
+  await expect(view.locator('[data-place=immutable] [data-entry]').first()).toBeVisible();
+});
+
+test('the Storage view stays on one node through a crash, the log’s replay and a compaction', {
+  tag: '@nightly',
+}, async ({ page }) => {
+  await openQuiet(page, { memtableBytes: 512 });
+  await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
+  const view = page.locator('[data-view=storage]');
+  await client(page).getByLabel('Key').fill('item:6');
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(view.locator('[data-headline]')).toContainText('wrote “item:6” to its log');
+  await view.getByRole('button', { name: 'Show n1' }).click();
+  await showDetails(page);
+  await expect(view).toContainText('n1 is not a replica of “item:6”');
+  await expect(view.getByRole('button', { name: 'Show n1' })).toHaveAttribute('aria-pressed', 'true');
+
+  await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
+  await view.getByRole('button', { name: 'Crash n1' }).click();
+  await expect(view.locator('[data-place=log]')).toContainText(/survived the crash.*cart:alice/);
+  await view.getByRole('button', { name: 'Restart n1' }).click();
+  await inPage(page, (lab) => lab.runFor(100));
+  await expect(view.locator('[data-place=memtable]')).toContainText(/refilled from the log.*cart:alice/);
+
+  const { inputs } = await inPage(page, async (lab) => {
+    for (let i = 0; ; i++) {
+      await lab.client('phone').put('cart:alice', `${i} pens`.repeat(20));
+      const [event] = lab.events({ kind: 'CompactionEnded', node: 'n1' });
+      if (event?.kind === 'CompactionEnded') return event;
+    }
+  });
+  await expect(view.locator('[data-headline]')).toContainText(`compacted ${inputs.length} SSTables`);
+  await expect(view).toContainText('new, from the merge');
+});
+
+test('the first undo restores a wiped disk, and the second reverts the kill before it', async ({ page }) => {
+  await openQuiet(page);
+  const more = page.getByRole('button', { name: 'More actions for n3' });
+  await page.keyboard.press('1');
+  await page.keyboard.press('k');
+  await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('dead');
+  await more.click();
+  await page.getByRole('menuitem', { name: 'Wipe' }).click();
+  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'DiskWiped' }).length)).toBe(1);
+  await page.keyboard.press('u');
+  await expect(toast(page)).toContainText('Undone: wipe the disk of n3');
+  expect(await inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('dead');
+  await page.keyboard.press('u');
+  await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('live');
+});
+
+test('arrow keys step through time even after a view tab was clicked', { tag: '@nightly' }, async ({ page }) => {
+  await openQuiet(page);
+  await inPage(page, (lab) => lab.put('a', 1));
+  await showTab(page, 'Storage');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByText('You are viewing the past')).toBeVisible();
+  await expect(viewTab(page, 'Storage')).toBeChecked();
+});
+
+test('a delete concurrent with a write is shown as a sibling and can be resolved', { tag: '@nightly' }, async ({
+  page,
+}) => {
+  await openQuiet(page);
+  const press = (name: string) => client(page).getByRole('button', { name, exact: true }).click();
+  await press('Put');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
+  await client(page).getByRole('checkbox', { name: 'blind' }).check();
+  await press('Delete');
+  await expect(operations(page).last()).toContainText('survive');
+  await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
+  await press('Get');
+  await expect(operations(page).last()).toContainText('1 value, 1 deletion');
+  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete the key' }).click();
+  await expect(operations(page).last()).toContainText(/delete .*ok/);
+  await toggleLine(operations(page).last(), true);
+  await expect(operations(page).last()).toContainText('with context');
+  await press('Get');
+  await expect(operations(page).last()).toContainText('not found');
+});
