@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The folders of src. Each imports only those before it. */
-export const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
+const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
 
 const PROTOCOL = 'store/protocol';
 const STORAGE = 'store/storage';
@@ -95,7 +95,7 @@ const ONLY_IN = {
     'uqr',
   ],
   'app/page/service-worker': ['workbox-[^/]+'],
-  'course/classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
+  'course/classroom/server': ['@redis', 'socket[.]io', '@socket[.]io', 'rate-limiter-flexible'],
   'course/classroom': ['socket[.]io-client'],
   '[a-z]+/cli': ['@commander-js', 'get-stream', 'get-tsconfig', 'mrmime', 'open', 'sirv', 'tinyglobby'],
   'simulator/sandbox': ['quickjs-emscripten-core', '@jitl', 'sucrase'],
