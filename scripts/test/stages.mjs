@@ -62,9 +62,7 @@ const SPECS = new URL('../../e2e/', import.meta.url);
 /** Playwright compiles every spec that it is given before it filters by tag, which takes longer than most tests. */
 const mainSpecs = readdirSync(SPECS, { recursive: true, encoding: 'utf8' })
   .map((file) => file.replaceAll('\\', '/')) // Playwright takes each for a regular expression
-  .filter(
-  (file) => file.endsWith('.spec.ts') && readFileSync(new URL(file, SPECS), 'utf8').includes('@main'),
-);
+  .filter((file) => file.endsWith('.spec.ts') && readFileSync(new URL(file, SPECS), 'utf8').includes('@main'));
 
 /** @type {readonly Stage[]} */
 const QUICK = [
