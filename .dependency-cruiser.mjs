@@ -39,6 +39,7 @@ const BELOW_PANELS = [
   'components',
   'context',
   'format',
+  'guidance',
   'playback',
   'screen',
   'selectors',
@@ -200,7 +201,7 @@ const generalRules = [
       'Workers, commands and the students’ page load this code, so of the page it imports only its parts’ names.',
     severity: 'error',
     from: { path: inside('(debugger|course|app)'), pathNot: PAGE },
-    to: { path: PAGE, pathNot: String.raw`^src/laboratory/screen/parts\.ts$` },
+    to: { path: PAGE, pathNot: String.raw`^src/laboratory/guidance/parts\.ts$` },
   },
   {
     name: 'student-without-cluster',

@@ -4,7 +4,7 @@
 import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type PathLocator, pathText } from '#base/text/locator.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';
 import type { TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';

@@ -1,7 +1,7 @@
 // Finds misspelt names in `hide` and `highlight`. They are only warnings, because such files have always opened.
 
 import { didYouMean, suggestWord } from '#base/text/did-you-mean.ts';
-import { DIAGRAM_PARTS, PART_PREFIXES } from '#laboratory/screen/parts.ts';
+import { DIAGRAM_PARTS, PART_PREFIXES } from '#laboratory/guidance/parts.ts';
 import type { NarratedStep } from './narrate-lesson';
 
 const NAMES: readonly string[] = Object.values(DIAGRAM_PARTS).flat();

@@ -20,7 +20,7 @@ import {
   shownExerciseOf,
   shownLessonOf,
 } from '#course/page/session/session.ts';
-import type { ControlPart, DiagramPart, ExercisePart, FramePart, NetworkPart, PagePart } from './parts';
+import type { ControlPart, DiagramPart, ExercisePart, FramePart, NetworkPart, PagePart } from '../guidance/parts';
 
 export type ScreenSize = 'desk' | 'tablet' | 'phone';
 

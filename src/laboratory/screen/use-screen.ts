@@ -5,7 +5,7 @@ import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import type { Action } from '#course/exercises/exercise.ts';
 import { useSession } from '#course/page/session/store.ts';
-import type { DiagramPart, PagePart } from './parts';
+import type { DiagramPart, PagePart } from '../guidance/parts';
 import { NO_PARTS, type Screen, screenOf, showsInMainDiagram } from './screen';
 import { readViewport, watchViewport } from './viewport';
 

@@ -8,7 +8,7 @@ import { nodeId } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { writeUntil } from '../actions/sample-data';
 import type { ConfigInput } from '../context/page-context';
-import type { DiagramPart } from '../screen/parts';
+import type { DiagramPart } from '../guidance/parts';
 import { MainDiagram, useScreen } from '../screen/use-screen';
 import { Narrator } from '../story/narrator';
 import { createLab, mount, textProblems } from '../testing/mount';

@@ -1,6 +1,6 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
-import type { ExercisePart } from '#laboratory/screen/parts.ts';
+import type { ExercisePart } from '#laboratory/guidance/parts.ts';
 import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';

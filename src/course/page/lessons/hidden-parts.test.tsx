@@ -3,7 +3,7 @@
 
 import { expect, it } from 'vitest';
 import { announce } from '#laboratory/announcer/announcer.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { mountLesson } from '#laboratory/testing/mount-page.tsx';
 import { drawnText, spokenText } from '#laboratory/testing/page-texts.ts';
 import manual from '../../../../docs/lessons.md?raw';

@@ -5,7 +5,7 @@ import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { useSize } from '#laboratory/browser/use-size.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useHiddenParts } from '#laboratory/screen/use-screen.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { keyLocations } from '../../lessons/key-locations';

@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { LabTime } from '#base/ids.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useHiddenParts } from '#laboratory/screen/use-screen.ts';
 import { NetworkDiagram } from '#laboratory/views/network-diagram.tsx';
 import { BusyNodes } from '#laboratory/views/traffic/busy-nodes.tsx';

@@ -2,7 +2,7 @@
 
 import type { LabTime, RequestId } from '#base/ids.ts';
 import { type Mechanism, parseStage, STAGE_NAMES } from '#base/view-names.ts';
-import { DIAGRAM_PARTS, type DiagramPart } from '#laboratory/screen/parts.ts';
+import { DIAGRAM_PARTS, type DiagramPart } from '#laboratory/guidance/parts.ts';
 import { withKey, withoutResponses, withValue } from '#laboratory/state/client-form.ts';
 import { changeForm } from '#laboratory/state/clients.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';

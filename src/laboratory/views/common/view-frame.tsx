@@ -7,7 +7,7 @@ import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PinnedEnd } from '../../components/pinned-end';
 import { useCanAct } from '../../context/page-context';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { NO_PARTS } from '../../screen/screen';
 import { MainDiagram, useHiddenParts, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';

@@ -10,7 +10,7 @@ import { spreadHeadline, spreadHeadlineText } from '#simulator/trace/headlines/s
 import { useLab, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useHiddenParts } from '../../screen/use-screen';
 import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { useMoment } from '../common/use-subject';

@@ -2,7 +2,7 @@
 
 import { type Focus, type GossipState, gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
 import { type GossipHeadline, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';

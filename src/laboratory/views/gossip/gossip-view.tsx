@@ -24,7 +24,7 @@ import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import type { ShownView } from '../../playback/view-source';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useShows } from '../../screen/use-screen';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';

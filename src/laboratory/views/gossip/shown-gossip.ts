@@ -3,7 +3,7 @@
 import type { NodeId } from '#base/ids.ts';
 import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 import type { MemberStatusView } from '#simulator/trace/views/views.ts';
-import { DIAGRAM_PARTS, type DiagramPart } from '../../screen/parts';
+import { DIAGRAM_PARTS, type DiagramPart } from '../../guidance/parts';
 import { partOf, type Round } from './gossip-rounds';
 
 /** Its view lacks the hidden entries and their suspicions, and `nodes` the hidden nodes. */

@@ -10,7 +10,7 @@ import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useShows } from '../../screen/use-screen';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { type MerkleChoice, NOW } from '../../state/view-choices';

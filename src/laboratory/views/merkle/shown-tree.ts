@@ -1,5 +1,5 @@
 // Removes the parts that a lesson hides from a Merkle tree. The view, the figure and their spoken texts use the result.
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { inNameOrder, partsOfNode, type TreeScene } from './merkle-scene';
 
 export interface ShownTree {

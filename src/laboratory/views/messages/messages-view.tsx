@@ -6,7 +6,7 @@ import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useView } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useHiddenParts, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';

@@ -2,7 +2,7 @@
 
 import type { LabTime, MessageId, RequestId } from '#base/ids.ts';
 import type { ValueSummary } from '#simulator/trace/events/event.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 
 /** `request` is drawn in the accent colour, `ok` green, `warn` amber and `bad` red. */
 export type Tone = 'request' | 'ok' | 'warn' | 'bad' | 'plain';

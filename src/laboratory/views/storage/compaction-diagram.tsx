@@ -10,7 +10,7 @@ import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import type { StorageContents, TableView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/subject';
 import { useLoadingPicture } from '../../state/loading-pictures';

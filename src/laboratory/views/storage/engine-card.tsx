@@ -4,7 +4,7 @@ import { useContext } from 'react';
 import { isClientTombstone, type ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
 import { entriesText, type StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { inBox } from '../picture/picture';
 import { moving } from '../picture/picture-motion';
 import { SiblingChips } from '../picture/sibling-chips';

@@ -5,7 +5,7 @@ import type { Entry, FollowedRead } from '#simulator/trace/headlines/read-steps.
 import { isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
 import { isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { type Card, keyAxis, type StoragePicture, type TableCard } from './storage-picture';
 
 type Shows = (part: DiagramPart) => boolean;

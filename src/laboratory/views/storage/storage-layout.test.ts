@@ -3,7 +3,7 @@ import { nodeId } from '#base/ids.ts';
 import { pick, type RandomStream, randomStream } from '#base/random.ts';
 import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutEngine } from './storage-layout';
 import type { Card, StoragePicture, TableCard } from './storage-picture';

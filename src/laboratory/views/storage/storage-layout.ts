@@ -3,7 +3,7 @@
 import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Size } from '../../browser/use-size';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
 import { clamp, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, estimateWidth, FONT, type PictureLayout, rightOf } from '../picture/picture-layout';

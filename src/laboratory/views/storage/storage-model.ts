@@ -6,7 +6,7 @@ import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
 import { type StorageHeadline, storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { StorageContents, StorageView } from '#simulator/trace/views/views.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { currentClientRead } from '../../selectors/subject';
 import type { Moment } from '../common/moment';
 import type { CompactionLoader } from './compaction-loader';

@@ -24,7 +24,7 @@ import { useCanAct } from '../../context/page-context';
 import { useNarration } from '../../context/use-narration';
 import { bytesText } from '../../format/numbers';
 import type { ShownView } from '../../playback/view-source';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram, OnSlide, useScreen, useShows } from '../../screen/use-screen';
 import { storageNode } from '../../selectors/subject';
 import { useUiStore } from '../../state/ui-store';

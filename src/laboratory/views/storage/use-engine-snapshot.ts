@@ -4,7 +4,7 @@
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { type EngineSnapshot, engineQuery, type Subject, storageModel } from './storage-model';

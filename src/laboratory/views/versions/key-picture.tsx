@@ -9,7 +9,7 @@ import { answerText } from '#simulator/trace/why/why-text.ts';
 import type { Size } from '../../browser/use-size';
 import { WholeValue } from '../../components/whole-value';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useScreen } from '../../screen/use-screen';
 import { describeKeyNote } from '../../selectors/key-notes';
 import { describeTombstone } from '../../selectors/tombstones';

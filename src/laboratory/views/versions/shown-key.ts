@@ -2,7 +2,7 @@
 
 import { type ItemChanges, itemChangesOf } from '#simulator/trace/facts/item-changes.ts';
 import type { KeyNote, VersionNode } from '#simulator/trace/views/views.ts';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { findMergeNote } from '../../selectors/key-notes';
 import { changedFieldsOf, parentsOf } from './field-lines';
 import { partsOfVersion, type VersionStatus } from './version-status';

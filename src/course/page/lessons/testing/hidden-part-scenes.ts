@@ -1,5 +1,5 @@
 // Lesson steps that show the parts which a lesson can hide, and how a test recognizes each part.
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 
 /** A text that the part shows, or a selector for its shapes. */
 type Sign = RegExp | string;

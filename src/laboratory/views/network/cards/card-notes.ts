@@ -3,7 +3,7 @@
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { nodeListText } from '#laboratory/format/numbers.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { clockAndDiskLabels, keyCountText } from '#laboratory/selectors/node-conditions.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';

@@ -4,7 +4,7 @@ import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { useView } from '#laboratory/context/lab-context.tsx';
 import { durationText } from '#laboratory/format/numbers.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { LOSS_REASONS, MESSAGE_NAMES } from '#simulator/trace/text/message-names.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';

@@ -1,5 +1,5 @@
 // The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { type Box, boxesOverlap, isBoxInside } from '../../picture/geometry/label-placement';
 import { estimateWidth, LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import type { Panel } from '../layout/network-layout';

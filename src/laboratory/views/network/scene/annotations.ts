@@ -5,7 +5,7 @@ import { isLoadRequest } from '#base/load-request-ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { durationText } from '#laboratory/format/numbers.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { hasConflict, quorumName, type Tone, verdictOf } from '#laboratory/selectors/request-summary.ts';
 import { MAX_CLIENTS } from '#laboratory/state/client-form.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';

@@ -6,7 +6,7 @@ import type { ActiveLesson } from '#course/page/session/active-lesson.ts';
 import { useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useNodes } from '#laboratory/context/nodes.ts';
 import { useNarration } from '#laboratory/context/use-narration.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';

@@ -1,7 +1,7 @@
 // Removes the parts that a lesson hides from the network's scene and from a node's status. The drawing, the cards, the
 // tooltips and the spoken texts use the results.
 import type { NodeId } from '#base/ids.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
 import { type Beliefs, type NodeStatus, nodeStatus } from './node-status';

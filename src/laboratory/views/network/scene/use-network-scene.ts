@@ -5,7 +5,7 @@ import type { NodeId } from '#base/ids.ts';
 import { currentScene } from '#course/page/session/active-lesson.ts';
 import type { Scene } from '#course/page/state/lesson-scene.ts';
 import { useLab } from '#laboratory/context/lab-context.tsx';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
