@@ -8,7 +8,7 @@ import { EXERCISES } from '../content/exercises/index';
 import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
 import { choicesSchema, designTaskSchema } from '../design/design-task';
-import { ACTIONS } from '../exercises/exercise';
+import { ACTIONS } from '#laboratory/guidance/parts.ts';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { problemOptionsSchema } from '../problems/problem-options';
 import { normalizeStudentId } from './student-id';

@@ -1,7 +1,7 @@
 // An exercise is cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI actions.
 import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
 import type { Stage } from '#base/view-names.ts';
-import type { ExercisePart } from '#laboratory/guidance/parts.ts';
+import type { Action, ExercisePart } from '#laboratory/guidance/parts.ts';
 import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import type { EventFilter } from '#simulator/trace/events/event-filter.ts';
@@ -32,10 +32,6 @@ export interface GoalResult {
 }
 
 export type Goal = (attempt: Attempt) => GoalResult;
-
-/** Actions that an exercise can allow in addition to client requests. */
-export const ACTIONS = ['kill', 'cut', 'slow', 'pause', 'clock', 'ring', 'wipe', 'quorum'] as const;
-export type Action = (typeof ACTIONS)[number];
 
 /** One of the settings presets that the student can choose. The first is the default. */
 export interface Choice {

@@ -4,7 +4,8 @@ import { didYouMean } from '#base/text/did-you-mean.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
 import { type Settings, type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { EXERCISES, getExercise } from '../content/exercises/index';
-import { ACTIONS, type Action, type Exercise } from '../exercises/exercise';
+import type { Exercise } from '../exercises/exercise';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { createVariant, type Variant } from '../exercises/variant';
 import { decodeCustomExercise } from './custom-exercise';
 

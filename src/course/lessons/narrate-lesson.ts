@@ -1,6 +1,7 @@
 // Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
 // its claims. The page later replays the same run on Web Workers.
 
+import type { TextSpan } from '#base/text/text-span.ts';
 import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type PathLocator, pathText } from '#base/text/locator.ts';
@@ -23,7 +24,7 @@ import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
 import { describeHints, describeResponses, resultChangeText, type StepResult, stepResultOf } from './step-result';
 import type { Move } from './task-schema';
-import { splitTermLinks, type TextSpan } from './term-links';
+import { splitTermLinks } from './term-links';
 
 export interface NarratedLesson {
   /** The run of the last scene. */

@@ -1,10 +1,6 @@
 // Parses explicit glossary links in lesson text: `[[quorum]]`, or `[[displayed text|term]]`.
 
-export interface TextSpan {
-  readonly text: string;
-  /** Name of the glossary entry that the text links to. */
-  readonly term?: string;
-}
+import type { TextSpan } from '#base/text/text-span.ts';
 
 /** Also matches placeholders, so that `[[` inside a formula is not mistaken for a link. */
 const PLACEHOLDER_OR_LINK = /\{\{|\{[^{}]*\}|\[\[([\p{L}][^[\]{}|]*)(?:\|([^[\]{}|]+))?\]\]/gu;

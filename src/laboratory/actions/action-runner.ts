@@ -1,8 +1,6 @@
 // Runs the user's actions on the cluster, each in its turn.
 
-import type { OpenExercise } from '#course/page/session/open-exercise.ts';
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
+import { type Task, useGuidance } from '../guidance/guidance';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { isRepairPending } from '#simulator/trace/facts/pending-repair.ts';
 import { isCancellation } from '../browser/chunk-retry';
@@ -45,10 +43,10 @@ export const createActionRunner =
     makeChoice(); // a shared run goes on in the view on display
 
     const turn: Turn = typeof given === 'string' ? { kind: 'change', name: given } : given;
-    const open = shownExerciseOf(useSession.getState());
-    const skipsRepair = open?.task.exercise.actsBeforeRepair === true;
+    const { task } = useGuidance.getState();
+    const skipsRepair = task?.actsBeforeRepair === true;
     const start = async () => {
-      const marginUs = open === undefined || turn.kind === 'immediate' ? 0 : gradingMarginUs(lab, open);
+      const marginUs = task === undefined || turn.kind === 'immediate' ? 0 : replayMarginUs(lab, task);
       if (marginUs > 0) await lab.runFor(marginUs / 1000);
       return act();
     };
@@ -66,13 +64,13 @@ export const createActionRunner =
 const REQUEST_MARGIN_US = 500_000;
 
 /**
- * Grading replays the commands at their times with other message delays, where a request or a repair can take longer.
- * Returns the lab time to skip so that the next command follows them there too, unless the student means to race.
+ * A task's commands are replayed at their times with other message delays, where a request or a repair can take longer.
+ * Returns the lab time to skip so that the next command follows them there too, unless the user means to race.
  */
-function gradingMarginUs(lab: ObservableLab, { begins, task }: OpenExercise): number {
+function replayMarginUs(lab: ObservableLab, { begins, actsBeforeRepair }: Task): number {
   if (playbackOf(lab).state.clock.choice !== 'playing') return 0;
 
-  const followsRepair = !task.exercise.actsBeforeRepair && !isRepairPending(lab.trace.latest(), lab.now());
+  const followsRepair = !actsBeforeRepair && !isRepairPending(lab.trace.latest(), lab.now());
   const last = lab.commandLog().at(-1);
   if (last === undefined || last.at < begins) return 0;
 

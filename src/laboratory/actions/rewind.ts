@@ -1,9 +1,8 @@
 // Carries out Undo and Redo: rebuilds another state of the displayed run in a new lab, and puts that in the old one's
 // place. Until then the old lab stays on the screen, with its clock held.
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { type LabTime, labTime } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import { planDraftUndo, redoInDraft } from '#course/page/state/draft-undo.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import {
   captureLabState,
@@ -110,7 +109,7 @@ export async function redo(lab: ObservableLab): Promise<void> {
 
 /** Resolves to why an action that began now could not be undone, or to undefined if it could. */
 export async function whyNextActionIsFinal(lab: ObservableLab): Promise<string | undefined> {
-  if (useTeaching.getState().isTeaching) return DURING_CLASS;
+  if (useGuidance.getState().hasGuests) return DURING_CLASS;
   return isStored(lab) ? rewindSourceOf(lab).then(() => undefined, thrownMessage) : undefined;
 }
 

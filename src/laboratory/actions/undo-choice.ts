@@ -1,8 +1,6 @@
 // Says what Undo and Redo would do, or why they cannot.
 
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { toast } from '../browser/toast';
@@ -30,15 +28,15 @@ type UndoChoice = { readonly action: PastAction } | { readonly whyNot: string };
 export function chooseUndo(lab: ObservableLab, isClosing = false): UndoChoice {
   const { phase } = lab.status();
   const { activity, rest } = shownRun(useRuns.getState()) ?? {};
-  if (useTeaching.getState().isTeaching) return { whyNot: DURING_CLASS };
+  if (useGuidance.getState().hasGuests) return { whyNot: DURING_CLASS };
   if (activity === 'lesson' || activity === 'coding') return { whyNot: 'This cluster has its own controls.' };
   if (rest !== undefined) return { whyNot: 'The run is still being replayed.' };
   if ((phase === 'closed' && !isClosing) || phase === 'failed')
     return { whyNot: 'The lab has stopped. Reload the page first.' };
 
   const action = actionBefore(lab);
-  const exercise = shownExerciseOf(useSession.getState());
-  if (exercise !== undefined && (action === undefined || action.at < exercise.begins))
+  const { task } = useGuidance.getState();
+  if (task !== undefined && (action === undefined || action.at < task.begins))
     return { whyNot: 'There is nothing to undo: this is the start of the exercise.' };
   if (action === undefined) return { whyNot: 'There is nothing to undo in this tab.' };
 
@@ -59,5 +57,5 @@ export function queuedActionText(lab: ObservableLab, { queue } = playbackOf(lab)
 }
 
 export function redoLabel(lab: ObservableLab): string | undefined {
-  return useTeaching.getState().isTeaching ? undefined : undoneAction(lab)?.action.label;
+  return useGuidance.getState().hasGuests ? undefined : undoneAction(lab)?.action.label;
 }

@@ -1,7 +1,7 @@
 // Renders text in which each glossary term opens a popover with its definition.
 
 import { useMemo } from 'react';
-import type { TextSpan } from '#course/lessons/term-links.ts';
+import type { TextSpan } from '#base/text/text-span.ts';
 import { useUiStore } from '../state/ui-store';
 import { Button } from './button';
 import { findTerms, type TextPart } from './glossary/find-terms';

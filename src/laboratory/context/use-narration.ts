@@ -2,7 +2,6 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
 import { getOrInsert } from '#base/collections.ts';
-import { stepChoiceOf } from '#course/page/session/active-lesson.ts';
 import { type Narrated, narrated } from '../playback/narrated';
 import type { Choices, Subject } from '../playback/playback';
 import { playbackOf } from '../playback/store';
@@ -31,7 +30,7 @@ export function currentChoices(): Choices {
     isFormInUse: isFormField(globalThis.document?.activeElement) || drafts.get(key)?.typed === true,
     isSharing: ui.dialog === 'share',
     isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
-    step: guide && stepChoiceOf(guide),
+    step: guide?.choice,
   };
 }
 

@@ -32,6 +32,12 @@ export const PART_PREFIXES = ['node', 'from', 'of', 'by', 'row', 'level'] as con
 export type DiagramPart =
   (typeof DIAGRAM_PARTS)[keyof typeof DIAGRAM_PARTS][number] | `${(typeof PART_PREFIXES)[number]}:${string}`;
 
+export const NO_PARTS: readonly DiagramPart[] = [];
+
+/** The actions that a task can allow in addition to client requests. */
+export const ACTIONS = ['kill', 'cut', 'slow', 'pause', 'clock', 'ring', 'wipe', 'quorum'] as const;
+export type Action = (typeof ACTIONS)[number];
+
 /** The client form, its Delete button, several clients with their contexts, the header's mode, the request options. */
 type OptionalControl = 'requests' | 'delete' | 'context' | 'mode' | 'extras';
 

@@ -1,5 +1,6 @@
 // The state of one lab's playback, and what `step` may know about the present.
 
+import type { StepChoice } from '#laboratory/guidance/guidance.ts';
 import { type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
 import type { Mechanism, Stage } from '#base/view-names.ts';
 import type { LabStatus, ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
@@ -147,7 +148,8 @@ export interface Page {
   readonly isCovered: boolean;
   readonly isPictureLoading: boolean;
   readonly waitsBetweenActions: boolean;
-  readonly hasLiveClass: boolean;
+  /** Whether other people send requests to the lab, as in a live class. */
+  readonly hasGuests: boolean;
   /** Whether a program or another tab also controls the lab, which then never rests. */
   readonly hasProgram: boolean;
   /** This tab only watches, and cannot slow the clock. */
@@ -168,15 +170,6 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'> {
   /** Why?, the ownership panel or a watched request decides the picture. */
   readonly isExplaining?: boolean;
   readonly step?: StepChoice | undefined;
-}
-
-/** What a lesson's step chooses besides the selection. Its clients may request other keys than it shows. */
-export interface StepChoice {
-  /** While the step plays, the caption's request outranks the selected one. */
-  readonly isPlaying: boolean;
-  /** Whether the step has a picture that would be empty without a key. */
-  readonly needsKey: boolean;
-  readonly figure: Mechanism;
 }
 
 /** What playback needs from the table of views, which loads with the narration. */

@@ -79,7 +79,7 @@ describe('while the lab plays', () => {
   it.each(['traffic', 'class', 'exercise'])('nothing waits for a repair in this case: %s', async (reason) => {
     const page = await withHint();
     if (reason === 'traffic') await page.lab.startLoad({ perSecond: 5 });
-    page.change({ hasLiveClass: reason === 'class' });
+    page.change({ hasGuests: reason === 'class' });
     await page.pass(200);
     page.start();
     await page.pass(0);

@@ -56,7 +56,7 @@ export function noteEvent(queue: Queue, event: LabEvent): Queue {
 
 /** Lists the requests in flight that the queue did not send itself. Those of traffic and of students are left out. */
 export function inheritRequests(queue: Queue, { status, trace, page }: Now): Queue {
-  if (page.hasLiveClass) return queue;
+  if (page.hasGuests) return queue;
 
   const view = trace.latest();
   const inherited: Action[] = [];
@@ -119,7 +119,7 @@ export function obstacleTo(action: Action, queue: Queue, now: Now): Wait['after'
 
 function awaitsRepair({ reconnectedAt }: Queue, { status, trace, page }: Now): boolean {
   if (reconnectedAt === undefined || status.now - reconnectedAt >= MAX_REPAIR_US) return false;
-  if (status.transport === 'on-demand' || hasEnded(status) || page.hasLiveClass) return false;
+  if (status.transport === 'on-demand' || hasEnded(status) || page.hasGuests) return false;
 
   const view = trace.latest();
   return !hasTraffic(view) && isRepairPending(view, status.now);

@@ -34,7 +34,7 @@ describe('holds', () => {
   it('a teacher’s Play in the history also plays the paused lab of a live class', async () => {
     const { send, change, mode } = await openSimulatedPage();
     send({ kind: 'Pause' });
-    change({ position: PAST, hasLiveClass: true });
+    change({ position: PAST, hasGuests: true });
     send({ kind: 'Toggle' });
     expect(mode()).toBe('history');
     change({ position: 'live' });
@@ -259,7 +259,7 @@ describe('rest', () => {
 
   const KEEPERS: Record<string, (page: SimulatedPage) => unknown> = {
     traffic: ({ lab }) => lab.startLoad({ perSecond: 1 }),
-    'a live class': ({ change }) => change({ hasLiveClass: true }),
+    'a live class': ({ change }) => change({ hasGuests: true }),
     'a program': ({ change }) => change({ hasProgram: true }),
     'a fixed speed': ({ lab }) => lab.speed(0.1),
     'a request': ({ lab }) => {

@@ -156,14 +156,14 @@ class Transition {
 
   private toggle(): void {
     const { state } = this;
-    const { position, hasLiveClass } = this.now.page;
+    const { position, hasGuests } = this.now.page;
     if (position === 'live') {
       state.clock = clocks.isRunning(state.clock) ? clocks.pause(state.clock) : clocks.play(state.clock);
       return;
     }
 
     // Students wait while the lab is paused, so their teacher's Play goes on beyond the end of the history.
-    if (hasLiveClass && !isReplaying(position)) state.clock = clocks.play(state.clock);
+    if (hasGuests && !isReplaying(position)) state.clock = clocks.play(state.clock);
     this.effects.push({ kind: 'SetReplay', isPlaying: !isReplaying(position) });
   }
 
@@ -374,7 +374,7 @@ class Transition {
 
   private get mayRest(): boolean {
     const { page, status } = this.now;
-    if (!clocks.isUnattended(this.state.clock, this.now) || page.hasProgram || page.hasLiveClass) return false;
+    if (!clocks.isUnattended(this.state.clock, this.now) || page.hasProgram || page.hasGuests) return false;
     return isAutoSpeed(status.speed) && this.isIdle;
   }
 

@@ -1,9 +1,9 @@
 // Gives each lab its playback, and feeds that with what happens on the page.
 
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import type { ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
 import { hasProgram, onFirstProgramCall } from '#simulator/lab/browser-session/global-lab.ts';
 import { onWatchedElsewhere } from '#simulator/lab/tabs/relay.ts';
@@ -51,7 +51,7 @@ function pageFor(lab: ObservableLab): Page {
     isCovered: dialog === 'resolve',
     isPictureLoading: isDisplayed && useLoadingPictures.getState() > 0,
     waitsBetweenActions,
-    hasLiveClass: useTeaching.getState().isTeaching && lab === useRuns.getState().mainLab,
+    hasGuests: useGuidance.getState().hasGuests && lab === useRuns.getState().mainLab,
     hasProgram: hasProgram() || isInOtherTab,
     isInOtherTab,
   };
@@ -110,7 +110,8 @@ function onInput(): void {
     playbackOf(lab).dispatch({ kind: 'UserActive' });
 }
 
-for (const store of [useRuns, useUiStore, useTeaching, useLoadingPictures]) store.subscribe(onPageChange);
+for (const store of [useRuns, useUiStore, useLoadingPictures]) store.subscribe(onPageChange);
+useGuidance.subscribe((now, before) => now.hasGuests !== before.hasGuests && onPageChange());
 onFirstProgramCall(onPageChange);
 onWatchedElsewhere((lab) => playbackOf(lab).dispatch({ kind: 'UserActive' }));
 

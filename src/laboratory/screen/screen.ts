@@ -1,26 +1,9 @@
-// Decides the page's layout, its visible parts and the allowed actions.
+// Decides the page's layout, its visible parts and the allowed actions, from the guidance and the window.
 
+import type { Guidance, Guide } from '../guidance/guidance';
+import type { Activity } from '../state/runs';
 import { STAGES, type Stage } from '#base/view-names.ts';
-import type { Action } from '#course/exercises/exercise.ts';
-import {
-  type ActiveLesson,
-  currentScene,
-  endsInLaboratory,
-  isLessonFinished,
-  mustAnswer,
-} from '#course/page/session/active-lesson.ts';
-import type { OpenExercise } from '#course/page/session/open-exercise.ts';
-import {
-  type Activity,
-  experimentRunOf,
-  isPresentation,
-  lessonOf,
-  runsOf,
-  type Session,
-  shownExerciseOf,
-  shownLessonOf,
-} from '#course/page/session/session.ts';
-import type { ControlPart, DiagramPart, ExercisePart, FramePart, NetworkPart, PagePart } from '../guidance/parts';
+import { type Action, type ControlPart, type DiagramPart, type ExercisePart, type FramePart, type NetworkPart, NO_PARTS, type PagePart } from '../guidance/parts';
 
 export type ScreenSize = 'desk' | 'tablet' | 'phone';
 
@@ -30,6 +13,8 @@ export interface Viewport {
   /** Whether a window of the size `phone` is low but not narrow, so that it has room for a column beside the stage. */
   readonly isLow: boolean;
   readonly isEmbed: boolean;
+  /** Whether the user's own cluster is displayed. */
+  readonly isMainRun: boolean;
   /** Whether the displayed cluster has several datacenters. */
   readonly hasRegions: boolean;
   readonly stage: Stage;
@@ -42,11 +27,11 @@ export interface Viewport {
   readonly hasSelectedRequest: boolean;
   /** True until the user selects something or dismisses the welcome card. */
   readonly isUntouched: boolean;
-  readonly hidesStudentText: boolean;
   /** The activity for which a run is being opened. A lesson's reruns do not count. */
-  readonly opening: Activity['is'] | undefined;
+  readonly opening: Activity | 'laboratory' | undefined;
 }
 
+/** The slot `Layout` draws `lesson` for a guide, `practice` for the rest of a tour, and `exercise` for a task. */
 type Layout = 'laboratory' | 'small' | 'lesson' | 'practice' | 'exercise' | 'ring-only';
 
 export interface Screen {
@@ -59,35 +44,25 @@ export interface Screen {
   readonly shows: Readonly<Record<PagePart, boolean>>;
   /** The views that have a tab. */
   readonly stages: readonly Stage[];
-  /** The parts of the diagram that the lesson step hides. */
+  /** The parts of the diagram that the guide hides. */
   readonly hidden: readonly DiagramPart[];
-  /** Whether the lesson continues only after a prediction. */
-  readonly awaitsAnswer: boolean;
   readonly actions: readonly Action[] | 'all';
-  /** The displayed lesson, unless it has handed over its cluster. */
-  readonly guide: ActiveLesson | undefined;
+  /** The step that decides the picture, if any. */
+  readonly guide: Guide | undefined;
 }
 
-interface Situation extends Viewport {
-  readonly lesson: ActiveLesson | undefined;
-  readonly task: OpenExercise['task'] | undefined;
-  readonly isMainRun: boolean;
-  readonly isCourseRun: boolean;
+interface Situation extends Viewport, Guidance {
   /** Whether the side column is beside the stage. Otherwise it has a tab. */
   readonly hasSideColumn: boolean;
-  readonly hasPausedLesson: boolean;
-  readonly isExperiment: boolean;
   readonly isPresenting: boolean;
   /** The simplified screen of a first visit. */
   readonly isFirstScreen: boolean;
 }
 
-export const NO_PARTS: readonly DiagramPart[] = [];
-
-export function screenOf(session: Session, viewport: Viewport): Screen {
-  const situation = situationOf(session, viewport);
+export function screenOf(guidance: Guidance, viewport: Viewport): Screen {
+  const situation = situationOf(guidance, viewport);
   const layout = layoutOf(situation);
-  const guide = layout === 'lesson' ? situation.lesson : undefined;
+  const guide = guidance.tour?.guide;
 
   return {
     layout,
@@ -97,46 +72,36 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     hasLargeType: situation.isPresenting,
     shows: { ...frameParts(situation, layout), ...controlParts(situation, layout), ...networkParts(situation, layout) },
     stages: stagesOf(situation),
-    hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
-    awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
-    actions: situation.task?.exercise.actions ?? 'all',
+    hidden: guide?.hidden ?? NO_PARTS,
+    actions: guidance.task?.actions ?? 'all',
     guide,
   };
 }
 
-/** A lesson's main diagram has no pickers, and the lesson's captions replace the story. */
+/** A guide's main diagram has no pickers, and the guide's captions replace the story. */
 export const showsInMainDiagram = ({ shows }: Screen, part: PagePart): boolean =>
   shows[part] && part !== 'view-controls' && part !== 'current-beat';
 
-function situationOf(session: Session, viewport: Viewport): Situation {
-  const { shown, activity } = session;
-  const lesson = shownLessonOf(session);
-  const isMainRun = shown === undefined;
-  const isCourseRun = !isMainRun && runsOf(activity).includes(shown);
-  const hasSideColumn = viewport.size !== 'phone' || (viewport.isLow && !isCourseRun);
+function situationOf(guidance: Guidance, viewport: Viewport): Situation {
+  const hasSideColumn = viewport.size !== 'phone' || (viewport.isLow && !guidance.ownsRun);
 
   return {
     ...viewport,
-    lesson,
-    task: shownExerciseOf(session)?.task,
-    isMainRun,
-    isCourseRun,
+    ...guidance,
     hasSideColumn,
     isStageTab: viewport.isStageTab || (viewport.isLow && hasSideColumn),
-    hasPausedLesson: lesson === undefined && lessonOf(session) !== undefined,
-    isExperiment: !isMainRun && shown === experimentRunOf(session),
-    isPresenting: lesson !== undefined && isPresentation(session),
-    isFirstScreen: isMainRun && viewport.isUntouched && viewport.stage === 'ring',
+    isPresenting: guidance.tour?.isPresenting === true,
+    isFirstScreen: viewport.isMainRun && viewport.isUntouched && viewport.stage === 'ring',
   };
 }
 
-function layoutOf({ lesson, task, size, isPresenting, hidesStudentText }: Situation): Layout {
-  if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
-  // Only the network is free of what students typed, and so are lessons, which run their own cluster.
-  if (hidesStudentText && lesson === undefined) return 'ring-only';
+function layoutOf({ tour, task, size, hidesUserText }: Situation): Layout {
+  if (tour?.guide !== undefined) return 'lesson';
+  // Only the network is free of what guests typed, and so are tours, which run their own cluster.
+  if (hidesUserText && tour === undefined) return 'ring-only';
   if (size === 'phone') return 'small';
   if (task !== undefined) return 'exercise';
-  return lesson === undefined ? 'laboratory' : 'practice';
+  return tour === undefined ? 'laboratory' : 'practice';
 }
 
 function startingPageOf({ opening, task }: Situation): Screen['starting'] {
@@ -145,15 +110,16 @@ function startingPageOf({ opening, task }: Situation): Screen['starting'] {
 }
 
 function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[] {
-  if (task?.exercise.needs === undefined) return STAGES;
+  if (task?.needs === undefined) return STAGES;
 
   const shown = size !== 'phone' || isStageTab ? stage : undefined;
-  const needed = ['ring', 'messages', shown, task.exercise.show?.stage, ...task.exercise.needs];
+  const needed = ['ring', 'messages', shown, task.stage, ...task.needs];
   return STAGES.filter((each) => needed.includes(each));
 }
 
 function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
-  const { lesson, task, isPresenting, isEmbed, isMainRun, isExperiment, isLow, size } = situation;
+  const { tour, task, pausedTour, isPresenting, isEmbed, isMainRun, isLow, size } = situation;
+  const isExperiment = pausedTour === 'behind-branch';
   const hasStage = situation.hasSideColumn || situation.isStageTab;
   const hasLessonLinks = layout === 'lesson' && !isPresenting;
 
@@ -171,30 +137,30 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     'floating-cards': size !== 'phone',
     'column-cards': size === 'phone',
     'run-strip': !isPresenting,
-    'run-title': !isMainRun && !isExperiment && lesson === undefined && task === undefined,
-    'paused-lesson': situation.hasPausedLesson,
+    'run-title': !isMainRun && !isExperiment && tour === undefined && task === undefined,
+    'paused-lesson': pausedTour !== undefined,
     'experiment-note': isExperiment,
     'lesson-links': !isPresenting,
     'replay-progress': situation.opening !== undefined,
-    'course-card': situation.isCourseRun,
+    'course-card': situation.ownsRun,
     'course-links': !isEmbed,
     'lesson-objective': !isEmbed,
     'present-button': !isEmbed,
     welcome: situation.isFirstScreen,
     'stage-welcome': situation.isFirstScreen && hasStage,
-    'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
-    'history-label': lesson === undefined,
+    'history-banner': tour === undefined && !situation.isWatching, // a watched request has its own bar
+    'history-label': tour === undefined,
     player: layout !== 'ring-only' && layout !== 'lesson',
     'plain-player': layout === 'ring-only',
-    narration: layout === 'ring-only' || (layout === 'lesson' && !lesson?.beside.length), // other layouts have their own
+    narration: layout === 'ring-only' || tour?.guide?.comparison === 'none', // other layouts have their own
   };
 }
 
 function controlParts(situation: Situation, layout: Layout): Record<ControlPart, boolean> {
   const { task, stage, size, isFirstScreen, isRecording, hasRegions } = situation;
-  const needs = (part: ExercisePart): boolean => task?.exercise.needs?.includes(part) ?? true;
-  const hasSettings = task?.hides.includes('settings') !== true;
-  const isAboutQuorums = task?.exercise.actions.includes('quorum');
+  const needs = (part: ExercisePart): boolean => task?.needs?.includes(part) ?? true;
+  const hasSettings = task?.hidesSettings !== true;
+  const isAboutQuorums = task?.actions.includes('quorum');
   // A phone has room for the steppers or the guarantees. The steppers go with the full client form, unless an
   // exercise needs them.
   const isPhoneStage = size === 'phone' && situation.isStageTab;
@@ -237,38 +203,29 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
 
 /** Storage has buttons for the node that it draws. So has the network, unless a low window leaves its cards no room. */
 const hasFaultControls = ({ task, stage, isLow }: Situation): boolean =>
-  Boolean(task?.exercise.actions.length) && stage !== 'storage' && (stage !== 'ring' || isLow);
+  Boolean(task?.actions.length) && stage !== 'storage' && (stage !== 'ring' || isLow);
 
 function networkParts(situation: Situation, layout: Layout): Record<NetworkPart, boolean> {
-  const { stage, isWatching } = situation;
+  const { tour, stage, isWatching } = situation;
   const isTraffic = stage === 'traffic';
-  const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.isCourseRun;
+  const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.ownsRun;
   const isDesk = situation.size === 'desk' && !situation.isEmbed;
-  const isLaboratory = (layout === 'laboratory' || layout === 'small') && !situation.isCourseRun && !situation.isEmbed;
-  // The demo is a lesson, but it has no question that a row could answer.
-  const isDemo =
-    isDesk &&
-    situation.lesson?.story.name === 'demo' &&
-    !situation.lesson.story.steps.some(({ ask, task }) => ask ?? task);
+  const isLaboratory = (layout === 'laboratory' || layout === 'small') && !situation.ownsRun && !situation.isEmbed;
 
   return {
-    mechanisms: isLaboratory || isDemo,
+    mechanisms: isLaboratory || (isDesk && tour?.allowsMechanisms === true),
     'mechanisms-column': isLaboratory && isDesk && stage === 'ring',
     'small-ring': hasRoomForSmallNetwork(situation, layout),
     'ring-toolbar': !isWatching && !isPictureOnly && !situation.isRecording && !hasFaultControls(situation),
     'small-ring-toolbar': isTraffic,
-    'traffic-button': (situation.lesson ?? situation.task) === undefined,
+    'traffic-button': (tour ?? situation.task) === undefined,
     'ring-details': !isTraffic, // messages, keys and suspicions; the plot shows the requests
-    availability: situation.lesson === undefined || !isBeforeAnswer(situation.lesson),
+    availability: tour?.hidesAvailability !== true,
     'other-requests': !isWatching,
     'current-beat': true,
     'user-text': layout !== 'ring-only',
   };
 }
-
-/** Whether the learner has yet to answer this step or the next one. */
-const isBeforeAnswer = ({ phase, step, story, answers }: ActiveLesson): boolean =>
-  phase === 'asking' || (story.steps[step + 1]?.ask !== undefined && !answers.has(step + 1));
 
 function hasRoomForSmallNetwork(situation: Situation, layout: Layout): boolean {
   const { stage, size, isStageTab, hasSelectedRequest } = situation;

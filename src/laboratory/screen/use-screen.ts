@@ -1,25 +1,23 @@
 // The hooks through which views ask whether a part shows or an action is allowed.
 
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { Action } from '#course/exercises/exercise.ts';
-import { useSession } from '#course/page/session/store.ts';
-import type { DiagramPart, PagePart } from '../guidance/parts';
-import { NO_PARTS, type Screen, screenOf, showsInMainDiagram } from './screen';
+import { type Action, type DiagramPart, NO_PARTS, type PagePart } from '../guidance/parts';
+import { type Screen, screenOf, showsInMainDiagram } from './screen';
 import { readViewport, watchViewport } from './viewport';
 
-let viewport = readViewport();
+const useViewport = create(readViewport);
 
-export const useScreen = create<Screen>()(() => screenOf(useSession.getState(), viewport));
+const currentScreen = (): Screen => screenOf(useGuidance.getState(), useViewport.getState());
 
-const refresh = (): void => useScreen.setState(screenOf(useSession.getState(), viewport));
+export const useScreen = create(currentScreen);
 
-useSession.subscribe(refresh);
+for (const input of [useGuidance, useViewport]) input.subscribe(() => useScreen.setState(currentScreen()));
 watchViewport(() => {
-  const before = viewport;
-  viewport = readViewport();
-  if (!shallow(viewport, before)) refresh();
+  const viewport = readViewport();
+  if (!shallow(viewport, useViewport.getState())) useViewport.setState(viewport);
 });
 
 /** True inside a lesson's main diagram, which is drawn larger. A second view beside it appears as in the laboratory. */

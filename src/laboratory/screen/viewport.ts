@@ -1,11 +1,10 @@
 // Reads the viewport from the window and the page's stores.
 
-import { useTeaching } from '#course/page/state/teaching.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { isRecording, useReplay } from '../playback/rerun-playback';
 import { shownView, watchRecordedView } from '../playback/store';
 import { datacenterNames } from '../selectors/datacenters';
-import { labOf, useRuns } from '../state/runs';
+import { labOf, MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import type { ScreenSize, Viewport } from './screen';
 
@@ -36,6 +35,7 @@ export function readViewport(): Viewport {
     size: sizeOf(breakpoints),
     isLow: LOW?.matches === true && !IS_EMBED, // an embed has its own layout
     isEmbed: IS_EMBED,
+    isMainRun: runs.shown === MAIN_RUN,
     hasRegions: datacenterNames(labOf(runs.shown)?.config ?? {}).length > 1,
     stage: shownView().stage,
     isStageTab: ui.phoneTab === 'ring',
@@ -43,14 +43,13 @@ export function readViewport(): Viewport {
     isRecording: isRecording(useReplay.getState()),
     hasSelectedRequest: ui.selectedRequest !== undefined,
     isUntouched: !ui.promptDismissed && selection === undefined,
-    hidesStudentText: useTeaching.getState().hidesStudentText,
     opening: runs.opening?.isQuiet === false ? (runs.opening.activity ?? 'laboratory') : undefined,
   };
 }
 
 /** Calls `listener` whenever the viewport may have changed, until the page closes. */
 export function watchViewport(listener: () => void): void {
-  for (const store of [useUiStore, useRuns, useTeaching, useReplay]) store.subscribe(listener);
+  for (const store of [useUiStore, useRuns, useReplay]) store.subscribe(listener);
   watchRecordedView(listener);
   for (const query of [LOW, ...Object.values(DEFAULT_BREAKPOINTS), ...Object.values(PROJECTOR_BREAKPOINTS)])
     query?.addEventListener('change', listener);

@@ -1,9 +1,9 @@
 // Says which action Undo would take back, and which one Redo would bring back. An action is a range of a lab's command
 // log. A command that is in no recorded range, such as a request or a program's call, is an action by itself.
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { create } from 'zustand';
 import { getOrInsert } from '#base/collections.ts';
 import { truncateEnd } from '#base/text/truncate.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { CommandRange, LabState } from '#simulator/lab/browser-session/lab-state.ts';
 import { commandText } from '#simulator/lab/runs/command-text.ts';
@@ -180,10 +180,10 @@ export function undoneAction(lab: ObservableLab): History['undone'] {
 
 /** During a class, its end is the end of the log. */
 export const classEndOf = (lab: ObservableLab): LogPosition | undefined =>
-  useTeaching.getState().isTeaching ? endOfLog(lab) : historyOf(lab).classEnd;
+  useGuidance.getState().hasGuests ? endOfLog(lab) : historyOf(lab).classEnd;
 
-useTeaching.subscribe(({ isTeaching }, before) => {
-  if (isTeaching || !before.isTeaching) return;
+useGuidance.subscribe(({ hasGuests }, before) => {
+  if (hasGuests || !before.hasGuests) return;
 
   const { mainLab, runs } = useRuns.getState();
   for (const lab of [mainLab, ...runs.map((run) => run.fork && run.lab)])

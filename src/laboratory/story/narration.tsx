@@ -1,9 +1,8 @@
 // While mounted, gives the displayed lab's story to its playback.
 
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useEffect } from 'react';
 import { shallow } from 'zustand/shallow';
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
 import { MESSAGE_SECONDS, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
@@ -132,7 +131,7 @@ function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording 
     open = { ...open, node: storageNode(cluster, { node, key }, isLesson) };
   }
 
-  const omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits;
+  const omits = useGuidance.getState().task?.omits;
   return narrator.narrate({ key, open, recording, isLesson, showsEveryStep, showsDetails, omits });
 }
 

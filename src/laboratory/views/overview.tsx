@@ -1,8 +1,6 @@
 // The Overview: the network, and beside or below it the mechanisms. Lessons, embeds and slides have one figure at most.
 import { useContext } from 'react';
 import type { Mechanism } from '#base/view-names.ts';
-import { currentScene } from '#course/page/session/active-lesson.ts';
-import { highlightedFigure } from '#course/page/state/lesson-scene.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
@@ -66,7 +64,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
 
   const isLesson = useScreen(({ guide }) => guide !== undefined);
   const isHighlighted = useScreen(
-    ({ guide }) => guide !== undefined && highlightedFigure(currentScene(guide)) !== undefined,
+    ({ guide }) => guide?.needsFigure === true,
   );
   const mayKeep = useShows('user-text') && !isLesson;
   const kept = useNarration(({ keptFigure }) => (mayKeep ? keptFigure : undefined));

@@ -20,7 +20,7 @@ import type { Item } from '../../assignments/assignment';
 import { exerciseFromRun } from '../../assignments/exercise-from-run';
 import { getExercise } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
-import { ACTIONS, type Action } from '../../exercises/exercise';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { REUSABLE_GOALS } from '../../grading/custom-exercise';
 import { startDesignTask } from '../state/design-task-source';
 import { addItem, useDraft } from './draft';

@@ -11,7 +11,7 @@ import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
 import { BUILDER_ROUTE } from '#laboratory/state/routes.ts';
 import { EXERCISES } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
-import { ACTIONS, type Action } from '../../exercises/exercise';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { HIDEABLE, type Hidden, parseTaskLink, requireTask, settingsOf, type Task, taskLink } from '../../grading/task';
 
 const QUORUM = ['n', 'r', 'w'] as const;

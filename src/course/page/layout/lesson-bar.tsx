@@ -1,5 +1,6 @@
 // The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
 
+import { chapterOf } from '../session/active-lesson';
 import { navigate } from '#laboratory/browser/address.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { Logo } from '#laboratory/components/logo.tsx';
@@ -9,13 +10,15 @@ import { COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
 import { AppearanceMenu } from '#laboratory/top-bar/appearance-menu.tsx';
 import { CHAPTERS } from '../../content/lessons/chapters';
-import { ChapterProgress, chapterOf } from '../lessons/chapter-progress';
+import { ChapterProgress } from '../lessons/chapter-progress';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 
-export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
+export function LessonBar() {
   const lesson = useSession(shownLessonOf);
   const chapter = lesson && chapterOf(lesson);
+  const isCompared = Boolean(lesson?.beside.length);
+
   return (
     <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1 max-sm:gap-x-2 max-sm:px-3">
       <h1 className="max-sm:sr-only">

@@ -1,12 +1,7 @@
 // The learner's progress through the chapters of the core course.
 
 import { CHAPTERS, type Chapter } from '../../content/lessons/chapters';
-import { type ActiveLesson, isBuiltInLesson } from '../session/active-lesson';
 import { type Progress, useProgress } from '../state/course-progress';
-
-/** Returns the chapter that the lesson is, if any. */
-export const chapterOf = (lesson: ActiveLesson): Chapter | undefined =>
-  CHAPTERS.find(({ name }) => isBuiltInLesson(lesson) && name === lesson.story.name);
 
 /** `done` is a lesson that was finished before it had a task. */
 export type ChapterStatus = 'solved' | 'skipped' | 'done' | 'to do';

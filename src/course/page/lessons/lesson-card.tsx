@@ -29,7 +29,7 @@ import { enrolmentsWithLesson } from '../state/course-progress';
 import { useEnrolment } from '../state/enrolments';
 import { isDraftOfThisBrowser } from '../state/lesson-draft';
 import { announceLaboratory } from './arrival-from-lesson';
-import { chapterOf } from './chapter-progress';
+import { chapterOf } from '../session/active-lesson';
 import { LessonEnd } from './lesson-end';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';

@@ -13,7 +13,7 @@ import type { ActiveLesson } from '../session/active-lesson';
 import { branchFromLesson } from '../session/commands';
 import { useProgress } from '../state/course-progress';
 import { ChapterExtras } from './chapter-extras';
-import { chapterOf } from './chapter-progress';
+import { chapterOf } from '../session/active-lesson';
 import { ClosingNotes } from './closing-notes';
 import { Review } from './review';
 

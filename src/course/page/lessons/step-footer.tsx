@@ -1,5 +1,7 @@
 // The end of a step: the button that submits or goes on, and after it the help.
 
+import { isPresentation } from '../session/session';
+import { mustAnswer } from '../session/active-lesson';
 import { Presentation } from 'lucide-react';
 import { type ComponentProps, type Ref, useCallback, useEffect, useRef, useState } from 'react';
 import { IS_EMBED, mayFocusOnArrival } from '#laboratory/browser/embedding.ts';
@@ -115,7 +117,7 @@ export function StepFooter({ lesson, narration, hintCount, onHint }: StepFooterP
 
 /** Submits a prediction, skips an animation or goes on. It takes the focus when the learner has solved a task. */
 function MainButton({ lesson, narration: { ask, task }, ref }: StepProps & { readonly ref: Ref<HTMLButtonElement> }) {
-  const awaitsAnswer = useScreen((screen) => screen.awaitsAnswer);
+  const awaitsAnswer = mustAnswer(lesson, useSession(isPresentation));
   const { phase, isLoading } = lesson;
   const submitLabel = phase === 'asking' && ask !== undefined ? goLabelOf(ask) : undefined;
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';

@@ -1,6 +1,6 @@
 // The state of an open lesson, and what follows from it.
 
-import type { StepChoice } from '#laboratory/playback/playback.ts';
+import type { StepChoice } from '#laboratory/guidance/guidance.ts';
 import { parseBackRoute } from '#laboratory/state/routes.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { CHAPTERS, type Chapter } from '../../content/lessons/chapters';
@@ -67,6 +67,10 @@ export function progressNameOf(lesson: Pick<ActiveLesson, 'hash' | 'story'>): st
 /** Returns the URL hash for the lesson's current step. Only built-in lessons have the step number in their URL. */
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
   isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
+
+/** Returns the chapter that the lesson is, if any. */
+export const chapterOf = (lesson: ActiveLesson): Chapter | undefined =>
+  CHAPTERS.find(({ name }) => isBuiltInLesson(lesson) && name === lesson.story.name);
 
 /** Returns the chapter that lists this lesson as a further lesson, if any. */
 export const parentChapterOf = (lesson: ActiveLesson): Chapter | undefined =>

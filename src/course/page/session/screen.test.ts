@@ -3,10 +3,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Screen, screenOf, type Viewport } from '#laboratory/screen/screen.ts';
 import { parseTaskLink } from '../../grading/task';
-import { INITIAL_SESSION } from './session';
+import { INITIAL_SESSION, type Session } from './session';
+import { guidanceOf } from './session-guidance';
 import { SimulatedPage } from './testing/simulated-page';
 
-const DESK: Viewport = {
+type Surroundings = Omit<Viewport, 'isMainRun'> & { readonly hidesStudentText: boolean };
+
+const DESK: Surroundings = {
   size: 'desk',
   isLow: false,
   isEmbed: false,
@@ -22,7 +25,7 @@ const DESK: Viewport = {
 };
 
 /** Each changes one thing about the desktop window, or about what the user has chosen in it. */
-const VARIATIONS: Readonly<Record<string, Partial<Viewport>>> = {
+const VARIATIONS: Readonly<Record<string, Partial<Surroundings>>> = {
   'on a tablet': { size: 'tablet' },
   'on a phone': { size: 'phone' },
   'on a phone, in the Story tab': { size: 'phone', isStageTab: false },
@@ -39,6 +42,11 @@ const VARIATIONS: Readonly<Record<string, Partial<Viewport>>> = {
   'with the students’ text hidden': { hidesStudentText: true },
   'while a run opens': { opening: 'laboratory' },
 };
+
+function screenIn(session: Session, { hidesStudentText, ...viewport }: Surroundings): Screen {
+  const guidance = guidanceOf(session, { isTeaching: hidesStudentText, hidesStudentText });
+  return screenOf(guidance, { ...viewport, isMainRun: session.shown === undefined });
+}
 
 function openLesson(page: SimulatedPage, step: number, clicksOnNext = 0): void {
   page.openLesson(step);
@@ -79,14 +87,14 @@ function differenceOf(before: readonly string[], after: readonly string[]): stri
 }
 
 function tableOfScreens(): string {
-  const main = namesIn(screenOf(INITIAL_SESSION, DESK));
+  const main = namesIn(screenIn(INITIAL_SESSION, DESK));
   const row = (name: string, text: string) => `  ${name.padEnd(32)}${text}`;
 
   const sections = Object.entries(ACTIVITIES).map(([title, begin]) => {
     const page = new SimulatedPage();
     begin(page);
     page.settle();
-    const namesWith = (change: Partial<Viewport>) => namesIn(screenOf(page.session, { ...DESK, ...change }));
+    const namesWith = (change: Partial<Surroundings>) => namesIn(screenIn(page.session, { ...DESK, ...change }));
     const desktop = namesWith({});
 
     return [
@@ -114,25 +122,25 @@ it('a lesson hides parts until it hands over its cluster, or while it is present
   const page = new SimulatedPage();
   page.openLesson(5);
   page.settle();
-  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'] });
+  expect(screenIn(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'] });
 
   page.dispatch({ kind: 'Continue' });
   page.dispatch({ kind: 'Continue' });
   page.settle();
-  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'practice', hidden: [] });
+  expect(screenIn(page.session, DESK)).toMatchObject({ layout: 'practice', hidden: [] });
 
   page.dispatch({ kind: 'SetPresenting', isOn: true });
-  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'], hasLargeType: true });
+  expect(screenIn(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'], hasLargeType: true });
 });
 
 it('an exercise restricts only its own run', () => {
   const page = new SimulatedPage();
   page.openExercise(parseTaskLink('#exercise=bring-it-home&allow=cut&hide=settings'));
   page.settle();
-  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'exercise', shows: { settings: false } });
-  expect(screenOf(page.session, DESK).actions).toContain('cut');
-  expect(screenOf(page.session, DESK).actions).not.toContain('kill');
+  expect(screenIn(page.session, DESK)).toMatchObject({ layout: 'exercise', shows: { settings: false } });
+  expect(screenIn(page.session, DESK).actions).toContain('cut');
+  expect(screenIn(page.session, DESK).actions).not.toContain('kill');
 
   page.show(undefined);
-  expect(screenOf(page.session, DESK)).toMatchObject({ actions: 'all', shows: { settings: true } });
+  expect(screenIn(page.session, DESK)).toMatchObject({ actions: 'all', shows: { settings: true } });
 });

@@ -1,5 +1,9 @@
-// Holds the page's session, and feeds it inputs from the user, the runs and the playhead.
+// Holds the page's session, and feeds it inputs from the user, the runs and the playhead. The laboratory gets
+// its guidance from here.
 
+import { useTeaching } from '../state/teaching';
+import { guidanceOf } from './session-guidance';
+import { setGuidance } from '#laboratory/guidance/guidance.ts';
 import { create } from 'zustand';
 import { MAIN_RUN, onRouteChange, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
@@ -9,6 +13,13 @@ import { INITIAL_SESSION, type Session } from './session';
 import { step } from './step';
 
 export const useSession = create<Session>()(() => INITIAL_SESSION);
+
+const guideLaboratory = (): void => setGuidance(guidanceOf(useSession.getState(), useTeaching.getState()));
+
+// As the first subscriber, it updates the screen before any other listener or effect sees the new session.
+useSession.subscribe(guideLaboratory);
+useTeaching.subscribe(guideLaboratory);
+guideLaboratory(); // a reloaded tab may be in a class
 
 const queue: Input[] = [];
 

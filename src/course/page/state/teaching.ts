@@ -6,8 +6,10 @@ import { readStored, writeStored } from '#laboratory/browser/local-storage.ts';
 const STORAGE_KEY = 'ringside.teaching';
 const schema = z.object({ isTeaching: z.boolean(), hidesStudentText: z.boolean() });
 
+export type Teaching = z.infer<typeof schema>;
+
 /** Stored per tab, so that a reloaded tab rejoins the class and keeps the students' text hidden meanwhile. */
-export const useTeaching = create<z.infer<typeof schema>>()(
+export const useTeaching = create<Teaching>()(
   () => readStored(STORAGE_KEY, schema, 'sessionStorage') ?? { isTeaching: false, hidesStudentText: false },
 );
 

@@ -22,7 +22,7 @@ export const VISIBLE_PAGE: Page = {
   isCovered: false,
   isPictureLoading: false,
   waitsBetweenActions: false,
-  hasLiveClass: false,
+  hasGuests: false,
   hasProgram: false,
   isInOtherTab: false,
 };

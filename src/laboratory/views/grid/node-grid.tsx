@@ -1,5 +1,6 @@
 // A grid with one cell for each node, between its legend and the actions on the selected nodes.
 
+import { useScreen } from '../../screen/use-screen';
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
@@ -9,7 +10,7 @@ import { useCanAct } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, drawAndRecord, pointerPosition } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
-import { hasControls, useLessonStepScene } from '../network/scene/use-network-frame';
+import { hasControls } from '../network/scene/use-network-frame';
 import { distance, type Point } from '../picture/geometry/ring-geometry';
 import { useStableValue } from '../picture/use-stable-value';
 import type { Grouping } from './cell-groups';
@@ -31,7 +32,7 @@ export function NodeGrid({ grouping, picture, note, isCompact = false }: NodeGri
   const [area, size] = useSize<HTMLDivElement>();
   const { toggleNode } = useActions();
   const canAct = useCanAct();
-  const hasActions = hasControls(useLessonStepScene());
+  const hasActions = useScreen(({ guide }) => hasControls(guide));
 
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [block, setBlock] = useState<readonly NodeId[]>([]);

@@ -1,9 +1,7 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useContext } from 'react';
-import { displayedStep } from '#course/page/session/active-lesson.ts';
-import { shownLessonOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { useScreen, useShows } from '../../screen/use-screen';
@@ -60,7 +58,7 @@ export function NetworkAnnotations({
   const hidesAvailability = !useShows('availability');
   const hasOtherRequests = useShows('other-requests');
   const showsToolbar = useShows('ring-toolbar');
-  const lesson = useSession(shownLessonOf);
+  const isTour = useGuidance(({ tour }) => tour !== undefined);
   const guide = useScreen((screen) => screen.guide);
   const isGuided = guide !== undefined;
   // The clients' last requests would distract from the keys that a ring change moves.
@@ -68,7 +66,7 @@ export function NetworkAnnotations({
   const hidden = [...useScreen((screen) => screen.hidden), ...(isMovingKeys ? ['request' as const] : [])];
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
-    since: lesson && displayedStep(lesson)?.from,
+    since: guide?.from,
     keepsEarlier: frame.stage.shape === 'wide',
     hidden,
     narrated: isGuided ? undefined : scene.request,
@@ -89,7 +87,7 @@ export function NetworkAnnotations({
   const context: LabelContext = {
     ...{ frame, scene, network, headings, walkBoxes },
     docks,
-    setting: lesson === undefined ? 'laboratory' : 'lesson',
+    setting: isTour ? 'lesson' : 'laboratory',
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
     transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, scene, network }) : [],
@@ -97,7 +95,7 @@ export function NetworkAnnotations({
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));
-  const stepStart = !scene.shows.labels ? Number.POSITIVE_INFINITY : guide && displayedStep(guide)?.from;
+  const stepStart = !scene.shows.labels ? Number.POSITIVE_INFINITY : guide?.from;
 
   return (
     <>
@@ -124,7 +122,7 @@ export function NetworkAnnotations({
         <MessageCanvas
           {...{ view, frame, scene, network, theme, selected, hovered }}
           taken={placed.taken}
-          stepStart={guide?.phase === 'playing' ? undefined : stepStart}
+          stepStart={guide?.choice.isPlaying ? undefined : stepStart}
         />
       )}
     </>

@@ -35,7 +35,7 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
   const { live } = useQuietView();
   const theme = useTheme();
   const actions = useActions();
-  const lesson = useScreen(({ guide }) => guide);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hidesParts = useScreen(({ hidden }) => hidden.length > 0);
   const cards = useRef<HTMLUListElement>(null);
   const [menu, setMenu] = useState<{ readonly node: NodeId; readonly anchor: HTMLElement; readonly byKey: boolean }>();
@@ -82,7 +82,7 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
   const { meaning } = gestures;
   const tooltip =
     meaning?.tooltip ??
-    (target === undefined || menuNode !== undefined || (target.kind === 'link' && lesson !== undefined && !live)
+    (target === undefined || menuNode !== undefined || (target.kind === 'link' && isGuided && !live)
       ? undefined
       : target);
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;

@@ -57,7 +57,7 @@ export function usePlacement(): PlacementModel {
 
   // In a question or a task about a key that is not stored yet, its replicas may be the answer.
   const isAsked = useScreen(
-    ({ guide }) => guide?.phase === 'asking' || guide?.story.steps[guide.step]?.task !== undefined,
+    ({ guide }) => guide?.hidesNewReplicas === true,
   );
   const isSecret = hidden.includes('preference-list') || (isAsked && !view.versions.has(key ?? ''));
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');

@@ -3,13 +3,11 @@
 import { useContext, useLayoutEffect, useMemo } from 'react';
 import { groupBy } from '#base/collections.ts';
 import type { LabTime } from '#base/ids.ts';
-import { displayedStep } from '#course/page/session/active-lesson.ts';
 import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/subject';
-import { useLessonStepScene } from '../network/scene/use-network-frame';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { moving, useSteps } from '../picture/picture-motion';
 import { EngineCard, type EngineProps } from './engine-card';
@@ -63,13 +61,13 @@ export function EngineDiagram(props: EngineDiagramProps) {
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { room, at = 0, onFollow } = props;
   // A flush in the set-up of a lesson's step is not what the step is about.
-  const stepStart = useScreen(({ guide }) => (guide && displayedStep(guide)?.from) ?? -1);
+  const stepStart = useScreen(({ guide }) => guide?.from ?? -1);
   const isOld = props.headline.kind === 'flushed' && at <= stepStart;
   const headline = isOld ? ({ kind: 'unknown', node: props.headline.node } as const) : props.headline;
 
   const { laidOut, painted: picture, isReading } = usePlayedOperation({ ...props, headline });
   const isLesson = useContext(MainDiagram);
-  const showsFilters = useLessonStepScene()?.highlight.includes('filter') === true;
+  const showsFilters = useScreen(({ guide }) => guide?.highlighted.includes('filter') === true);
   // A flush is about its entries, so the laboratory lists them even without Details.
   const omitted =
     headline.kind === 'flushed' && !isLesson ? props.omitted.filter((part) => part !== 'entries') : props.omitted;

@@ -1,5 +1,6 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
+import { useScreen } from '../../screen/use-screen';
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { countOf } from '#base/text/count-of.ts';
@@ -12,7 +13,6 @@ import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
-import { useLessonStepScene } from '../network/scene/use-network-frame';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
@@ -83,7 +83,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const { shown, room, isBrief, comparison, picked } = props;
   const { model, wholeValueOf, siblings, merge } = shown;
   const { key, name } = model;
-  const hasItems = useLessonStepScene()?.highlight.includes('items') === true;
+  const hasItems = useScreen(({ guide }) => guide?.highlighted.includes('items') === true);
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
 

@@ -1,6 +1,6 @@
 // Menu items for the actions on one node.
+import type { Action } from '#laboratory/guidance/parts.ts';
 import type { NodeId } from '#base/ids.ts';
-import type { Action } from '#course/exercises/exercise.ts';
 import { ClusterActionMenuItem, MenuItem } from '#laboratory/components/menu-item.tsx';
 import { useActions, useView } from '#laboratory/context/lab-context.tsx';
 import { useScreen } from '#laboratory/screen/use-screen.ts';

@@ -121,7 +121,7 @@ export function useNetwork(
 
 function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
   const { trace } = useLab();
-  const from = useScreen(({ guide }) => guide?.story.steps[guide.step]?.from);
+  const from = useScreen(({ guide }) => (guide?.isFinished ? undefined : guide?.from));
   const count = isNeeded && from !== undefined ? trace.indexAfter(from) : undefined;
   return useMemo(() => (count === undefined ? undefined : trace.copyAtIndex(count)), [trace, count]);
 }

@@ -1,6 +1,5 @@
 // The row above the network: the key that the picture is about among the recent ones, the guarantees' indicator and the toolbar.
 import { type ReactNode, useContext } from 'react';
-import { visibleComparisonRuns } from '#course/page/session/active-lesson.ts';
 import { useViewControls } from '#laboratory/context/view-controls.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
@@ -50,7 +49,7 @@ function KeyTitle({ scene, view, isNarrow, isBesideToolbar }: KeyTitleProps) {
   const { selectedKey: key, shows, controls, hidesUserText } = scene;
   const isGuided = useScreen(({ guide, hidden }) => guide !== undefined || hidden.length > 0);
   const isOnStage = useContext(OnStage);
-  const isCompared = useScreen(({ guide }) => guide !== undefined && visibleComparisonRuns(guide).length > 0);
+  const isCompared = useScreen(({ guide }) => guide?.comparison === 'shown');
   // The hash ring has the key's name at its own place.
   if (key === undefined || !key.isNamed || key.walk !== undefined || isCompared) return null;
 

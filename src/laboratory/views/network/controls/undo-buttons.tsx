@@ -1,7 +1,7 @@
 // Undo, and Redo while there is something to bring back.
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { Redo2, Undo2 } from 'lucide-react';
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import { chooseUndo, queuedActionText, redoLabel } from '#laboratory/actions/undo-choice.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
@@ -22,7 +22,7 @@ export function useUndo(): { readonly label?: string; readonly whyNot?: string }
   const { isRewinding } = useUndoState();
   const queued = usePlayback(lab, (playback) => queuedActionText(lab, playback));
   const isLive = useViewSelector(({ live }) => live);
-  useTeaching((teaching) => teaching.isTeaching);
+  useGuidance((guidance) => guidance.hasGuests);
   // A command can reach the log after its events have been drawn, and the history before a reload arrives later still.
   useViewSelector(() => `${lab.commandLog().length} ${lab.trace.firstIndex}`);
 

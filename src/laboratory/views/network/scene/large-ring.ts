@@ -2,11 +2,9 @@
 
 import { useMemo } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
-import type { ActiveLesson } from '#course/page/session/active-lesson.ts';
 import { useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useNodes } from '#laboratory/context/nodes.ts';
 import { useNarration } from '#laboratory/context/use-narration.ts';
-import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
@@ -15,15 +13,6 @@ import { sidesOf } from '#simulator/trace/facts/partition.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import { hasOneTokenPerNode } from '../../picture/geometry/token-positions';
 import { showsRingChange } from './moving-arcs';
-
-/** A lesson that highlights one of these parts is about placement. */
-const PLACEMENT_PARTS: readonly DiagramPart[] = ['token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'load'];
-
-const isAboutPlacement = ({ story }: ActiveLesson): boolean =>
-  story.steps.some(
-    ({ show }) =>
-      show?.panels?.includes('transfers') || show?.highlight?.some((part) => PLACEMENT_PARTS.includes(part)),
-  );
 
 /** The beat that the caption describes, and the same beat again while the picture should illustrate a ring change. */
 export function useShownBeat(): { readonly beat: Beat | undefined; readonly ringBeat: Beat | undefined } {
@@ -50,17 +39,17 @@ export function useLargeRing(isEnlarged: boolean | undefined, isCompact: boolean
   const { config } = useLab();
   const nodes = useNodes();
   const isLarge = isLargeCluster(nodes.length);
-  const lesson = useScreen(({ guide }) => guide);
+  const guide = useScreen((screen) => screen.guide);
   const hidden = useScreen((screen) => screen.hidden);
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const isChanging = useViewSelector(({ view }) => view.ring.change !== undefined);
   const { ringBeat } = useShownBeat();
 
-  const ring = useMemo(() => lesson && ringOf(config, changes), [lesson, config, changes]);
+  const ring = useMemo(() => guide && ringOf(config, changes), [guide, config, changes]);
   const hidesBand = hidden.includes('ranges') || (hidden.includes('slots') && ring?.slotOf !== undefined);
   const isSubject =
-    lesson && ring
-      ? hasOneTokenPerNode(ring) || isAboutPlacement(lesson)
+    guide && ring
+      ? hasOneTokenPerNode(ring) || guide.isAboutPlacement
       : !isCompact && (isChanging || ringBeat !== undefined);
   // A partition needs the network's gap.
   const isAutomatic = useViewSelector(({ view }) => isSubject && !isLarge && sidesOf(nodes, view).length === 0);

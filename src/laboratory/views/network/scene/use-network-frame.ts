@@ -1,10 +1,9 @@
 // The part of the picture that changes only with membership, partitions or the container's size.
 
+import type { Guide } from '#laboratory/guidance/guidance.ts';
 import { useContext, useMemo } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
 import type { NodeId } from '#base/ids.ts';
-import { currentScene } from '#course/page/session/active-lesson.ts';
-import type { Scene } from '#course/page/state/lesson-scene.ts';
 import type { Size } from '#laboratory/browser/use-size.ts';
 import { useLab } from '#laboratory/context/lab-context.tsx';
 import { colourIndexOf, useNodes } from '#laboratory/context/nodes.ts';
@@ -64,13 +63,7 @@ export interface NetworkFrame extends ModeLayout {
 const BASE_FONT_PX = 14;
 const MAX_LABEL_SCALE = 1.7;
 
-/** What the current lesson step shows. Undefined outside a lesson's steps. */
-export function useLessonStepScene(): Scene | undefined {
-  const lesson = useScreen(({ guide }) => guide);
-  return lesson && currentScene(lesson);
-}
-
-export const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
+export const hasControls = (guide: Guide | undefined): boolean => guide?.hasNodeControls ?? true;
 
 function useSettingsWithMovedToken(settings: Settings): Settings {
   const { node, position } = useContext(MovableTokenContext) ?? {};
@@ -97,11 +90,11 @@ function useRingFacts(config: Settings, view: ClusterView, departed: NodeId | un
   }, [config, changes, change, departed]);
 }
 
-function useDrawnNodes(view: ClusterView, step: Scene | undefined) {
+function useDrawnNodes(view: ClusterView, guide: Guide | undefined) {
   const lab = useLab();
   const members = useNodes();
   const withRemoved = useNodes({ withRemoved: true });
-  const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
+  const sources = guide?.showsTransfers ? [...view.transfers.values()].map(({ source }) => source) : [];
   const departed = sources.find((source) => !view.nodes.has(source));
 
   const nodes = useMemo(
@@ -111,7 +104,7 @@ function useDrawnNodes(view: ClusterView, step: Scene | undefined) {
         : [...members, departed].sort((a, b) => colourIndexOf(lab, a) - colourIndexOf(lab, b)),
     [members, departed, lab],
   );
-  return { nodes, departed, hosts: step === undefined ? withRemoved : nodes };
+  return { nodes, departed, hosts: guide === undefined ? withRemoved : nodes };
 }
 
 /** `isEnlarged` is the user's choice to give the hash ring the stage, or to take it away. */
@@ -123,14 +116,13 @@ export function useNetworkFrame(
 ): NetworkFrame {
   const lab = useLab();
   const config = useSettingsWithMovedToken(lab.config);
-  const lesson = useScreen(({ guide }) => guide);
-  const step = lesson && currentScene(lesson);
-  const { nodes, hosts, departed } = useDrawnNodes(view, step);
+  const guide = useScreen((screen) => screen.guide);
+  const { nodes, hosts, departed } = useDrawnNodes(view, guide);
   const facts = useRingFacts(config, view, departed);
 
   const isLarge = isLargeCluster(nodes.length);
   const datacenters = useStableValue(
-    isLarge || step?.hide?.includes('datacenter') ? [] : datacenterGroups(config, view),
+    isLarge || guide?.hidden.includes('datacenter') ? [] : datacenterGroups(config, view),
   );
   const sides = useStableValue(
     isLarge ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
@@ -139,32 +131,32 @@ export function useNetworkFrame(
   const isAtTokens = hasOneTokenPerNode(facts.ring);
   const { beat, ringBeat } = useShownBeat();
   const { hasStage: wantsLargeRing, isSubject, hidesBand, isWalk } = useLargeRing(isEnlarged, isCompact);
-  const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
+  const canShrink = guide === undefined || !isSubject || isEnlarged === true;
 
   const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
 
   // A request, or a key that the user selects while the captions rest, takes the picture back.
   const isAboutRing = ringBeat !== undefined || (!hasSelection && beat?.request === undefined);
   const isPlainRing = !isLarge && !isAtTokens && facts.ring.slotOf === undefined && datacenters.length === 0;
-  const canShowJoin = lesson === undefined && isSubject && isAboutRing && isPlainRing && wantsLargeRing;
+  const canShowJoin = guide === undefined && isSubject && isAboutRing && isPlainRing && wantsLargeRing;
   const joining = canShowJoin ? joiningNode(view, ringBeat) : undefined;
 
-  const isOnlyRingChange = joining !== undefined || (lesson === undefined && isSubject && !hasSelection);
+  const isOnlyRingChange = joining !== undefined || (guide === undefined && isSubject && !hasSelection);
 
   const keepsToolbar = useShows('small-ring-toolbar');
   const isOnSlide = useContext(OnSlide);
-  const hasToolbar = useShows('ring-toolbar') && hasControls(step) && !isOnSlide;
+  const hasToolbar = useShows('ring-toolbar') && hasControls(guide) && !isOnSlide;
   const hasIndicator = useShows('stage-guarantees');
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
     ring: wantsLargeRing ? 'large' : 'none',
-    isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
-    hasClients: !wantsLargeRing || (!step?.hide?.includes('request') && !isOnlyRingChange),
+    isPair: guide?.highlighted.includes('contexts') === true && nodes.length === 2 && hidesBand,
+    hasClients: !wantsLargeRing || (!guide?.hidden.includes('request') && !isOnlyRingChange),
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
-    hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
-    hasTitle: (!wantsLargeRing || isWalk) && !isLarge && !step?.highlight.includes('contexts'),
+    hasIndicator: hasIndicator && guide === undefined && !isOnSlide,
+    hasTitle: (!wantsLargeRing || isWalk) && !isLarge && !guide?.highlighted.includes('contexts'),
     textScale: useTheme().scale,
   });
 

@@ -1,6 +1,5 @@
 // Reads the input of `networkModel` from the page, for the network and the figures beside it.
 
-import { displayedStep } from '#course/page/session/active-lesson.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
@@ -13,7 +12,7 @@ export function useNetworkModel(view: ClusterView) {
   const selection = useSubject();
   const { beat } = useShownBeat();
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-  const stepFrom = useScreen(({ guide }) => guide && (displayedStep(guide)?.from ?? 0));
+  const stepFrom = useScreen(({ guide }) => guide && (guide.from ?? 0));
   const showsUserText = useShows('user-text');
   const isNamed = useUiStore((ui) => showsUserText || ui.selectedKey === selection.key);
 

@@ -1,9 +1,8 @@
 // What the picture is about at this moment: the selected key, the followed request and the beat.
 
+import type { Guide } from '#laboratory/guidance/guidance.ts';
 import { useContext } from 'react';
 import type { NodeId } from '#base/ids.ts';
-import { currentScene } from '#course/page/session/active-lesson.ts';
-import type { Scene } from '#course/page/state/lesson-scene.ts';
 import { useLab } from '#laboratory/context/lab-context.tsx';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
@@ -77,7 +76,7 @@ const MAX_KEY_DOTS = 400;
 const MAX_TRANSFER_ARROWS = 6;
 
 export function useNetworkScene(frame: NetworkFrame, view: ClusterView): NetworkScene {
-  const lesson = useScreen(({ guide }) => guide);
+  const guide = useScreen((screen) => screen.guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
   const hasFaultControls = useShows('fault-controls');
@@ -89,15 +88,13 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
   const isPlain = !useShows('ring-details');
   const { ringBeat } = useShownBeat();
 
-  const step = lesson && currentScene(lesson);
   const { key: shownKey, isNamed, beat, request, followed, timed } = useNetworkModel(view);
 
   const parts = participantsOf(request);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
-  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
-  const isAsked = isOpen && shownKey !== undefined && !view.versions.has(shownKey);
+  const isAsked = guide?.hidesNewReplicas === true && shownKey !== undefined && !view.versions.has(shownKey);
   const hidesReplicas = isAsked && !frame.hidesBand && frame.mode !== 'regions';
-  const hidden = step?.hide ?? [];
+  const hidden = guide?.hidden ?? [];
   // The colour of the key's range would name its first replica.
   const shows = shownPartsOf(hidesReplicas ? [...hidden, 'owners'] : hidden);
   const placementOf = (name: string) =>
@@ -108,7 +105,7 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas,
     });
-  const highlights = step?.highlight ?? [];
+  const highlights = guide?.highlighted ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
   const placement =
     shownKey === undefined || frame.join
@@ -116,11 +113,11 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
       : withoutHiddenMarks({ ...placementOf(shownKey), isNamed }, hidden);
 
   const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
-  const sampleKey = (step && beat?.key) ?? shownKey;
+  const sampleKey = (guide && beat?.key) ?? shownKey;
   const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
   const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
   const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
-  const controls = !hasControls(step) || isOnSlide ? 'none' : isSimplified || !isShown ? 'power' : 'all';
+  const controls = !hasControls(guide) || isOnSlide ? 'none' : isSimplified || !isShown ? 'power' : 'all';
 
   return {
     highlights,
@@ -132,11 +129,11 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
     timed,
     parts,
     // Between a lesson's movements, emphasis could give away which node to choose.
-    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts))),
+    active: new Set(guide && !guide.choice.isPlaying ? [] : (beat?.nodes ?? (followed && parts))),
     transfers:
-      view.transfers.size === 0 || (beat?.kind === 'key-handed-off' && step === undefined)
+      view.transfers.size === 0 || (beat?.kind === 'key-handed-off' && guide === undefined)
         ? undefined
-        : transferStyle(view, ringBeat, step),
+        : transferStyle(view, ringBeat, guide),
     joined:
       ringBeat?.kind === 'ring-changed'
         ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
@@ -149,8 +146,8 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
   };
 }
 
-function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
-  const isSubject = step?.panels.includes('transfers') === true;
+function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, guide: Guide | undefined) {
+  const isSubject = guide?.showsTransfers === true;
   if (ring.change !== undefined) return 'keys';
   if (isSubject && [...transfers.values()].filter(({ keys }) => keys > 0).length <= MAX_TRANSFER_ARROWS)
     return 'arrows';
