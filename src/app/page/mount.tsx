@@ -6,12 +6,11 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
-import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
-import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
+import { ScreenProviders } from './screen-providers';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
@@ -25,9 +24,9 @@ export function mountApp(root: HTMLElement): void {
   mountAnnouncer();
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">
-      <ViewControlsContext value={FEATURE_CONTROLS}>
+      <ScreenProviders>
         <App />
-      </ViewControlsContext>
+      </ScreenProviders>
     </ErrorBoundary>,
   );
 }

@@ -9,6 +9,7 @@ import { nodeId } from '#base/ids.ts';
 import { startDesignTask, useTaskSource } from '#course/page/state/design-task-source.ts';
 import { loadWork } from '#course/page/state/load-work.ts';
 import { useTeaching } from '#course/page/state/teaching.ts';
+import { mountLesson, mountWithCourse } from '#course/page/testing/mount-course.tsx';
 import { createActions } from '#laboratory/actions/actions.ts';
 import { DURING_CLASS } from '#laboratory/actions/undo-choice.ts';
 import { currentHash, navigate, replaceHash } from '#laboratory/browser/address.ts';
@@ -24,7 +25,6 @@ import { useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { recordViewHistory, withoutHistoryEntry } from '#laboratory/state/view-history.ts';
 import { createLab, mount, screenshot } from '#laboratory/testing/mount.tsx';
-import { mountLaboratory, mountLesson } from '#laboratory/testing/mount-page.tsx';
 import { boxesOverlap } from '#laboratory/views/picture/geometry/label-placement.ts';
 import { validateScenario } from '#simulator/analysis/comparison/comparison.ts';
 import { useRunRoute } from './use-run-route';
@@ -73,7 +73,7 @@ describe('notices', () => {
     const ui = { selectedKey: KEY };
 
     it('Undo’s notice and question are clear of the picture', async () => {
-      await mountLaboratory({ lab: await labWithCart(), window, ui });
+      await mountWithCourse({ lab: await labWithCart(), window, ui });
       await page.getByRole('button', { name: /^undo/i }).click();
       await expectClear(page.getByText(/^Undone: the put/).first());
       await screenshot(`notice-undo-${width}`);
@@ -87,7 +87,7 @@ describe('notices', () => {
 
     it('a toast is clear of the small network beside another view, and of a lesson’s picture', async () => {
       const advice = page.getByText(ADVICE).first();
-      await mountLaboratory({ lab: await labWithCart(), window, ui: { ...ui, stage: 'versions' } });
+      await mountWithCourse({ lab: await labWithCart(), window, ui: { ...ui, stage: 'versions' } });
       toast(ADVICE, { duration: Number.POSITIVE_INFINITY, action: { label: 'Back to now', onClick: () => undefined } });
       await expectClear(advice, `${PICTURE}, [data-part~=version]`);
       await screenshot(`notice-versions-${width}`);
@@ -105,11 +105,11 @@ describe('notices', () => {
       await lab.pause();
       void lab.addNode().catch(() => undefined); // the join never ends
       await lab.runFor(3000);
-      await mountLaboratory({ lab, window, ui });
+      await mountWithCourse({ lab, window, ui });
       await expectClear(page.getByRole('complementary', { name: 'Ring membership change' }), '[data-ring]');
       await screenshot(`notice-join-${width}`);
 
-      await mountLaboratory({ lab: await labWithCart(), window, ui });
+      await mountWithCourse({ lab: await labWithCart(), window, ui });
       useUiStore.setState({ explained: 'key' });
       await expectClear(page.getByRole('complementary', { name: 'Placement explanation' }), '[data-ring]');
       await screenshot(`notice-why-${width}`);
@@ -121,7 +121,7 @@ describe('notices', () => {
       await lab.client('laptop').put(KEY, ['pen', 'cup'], { via: 'n4' });
       await lab.client('phone').put(KEY, ['pen', 'map'], { via: 'n1' });
       await lab.runFor(15_000);
-      await mountLaboratory({ lab, window, ui: { ...ui, waitsBetweenActions: true } });
+      await mountWithCourse({ lab, window, ui: { ...ui, waitsBetweenActions: true } });
       await button('Play').click();
       await page.getByRole('button', { name: /^heal/i }).first().click();
       const before = boxesOf('[data-ring]');
@@ -146,7 +146,7 @@ describe('Undo', () => {
   const notice = (text: string | RegExp) => page.getByText(text).first();
 
   it('is off during a live class, and never goes back into one', async () => {
-    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+    const lab = await mountWithCourse({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
     const actions = createActions(lab);
     useTeaching.setState({ isTeaching: true });
     await lab.client('student').put('cart', 'pen');
@@ -163,7 +163,7 @@ describe('Undo', () => {
   });
 
   it('asks before a wipe that it could not take back, and lets the user pass over that question', async () => {
-    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+    const lab = await mountWithCourse({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
     const wipe = () => createActions(lab).wipeNode(nodeId('n3'));
     const answer = button('Cancel');
     useTeaching.setState({ isTeaching: true });
@@ -188,7 +188,7 @@ describe('Undo', () => {
   });
 
   it('leaves Ctrl+Z to the field that is being typed in', async () => {
-    const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }) });
+    const lab = await mountWithCourse({ lab: await createLab({ nodes: 3 }) });
     await createActions(lab).killNode(nodeId('n2'));
     const field = page.getByRole('textbox', { name: 'Key' });
     await field.click();
@@ -203,7 +203,7 @@ describe('Undo', () => {
   });
 
   it('takes back an action that is still loading, and not the one before it', async () => {
-    const actions = createActions(await mountLaboratory({ lab: await createLab({ nodes: 3 }) }));
+    const actions = createActions(await mountWithCourse({ lab: await createLab({ nodes: 3 }) }));
     await actions.killNode(nodeId('n2'));
     void actions.wipeNode(nodeId('n3'));
     await actions.undoLastAction();

@@ -3,12 +3,12 @@
 import { z } from 'zod';
 import { textDigest } from '#base/sha256.ts';
 import { exactObject } from '#base/text/exact-object.ts';
+import { ACTIONS } from '#laboratory/guidance/parts.ts';
 import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
 import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
 import { choicesSchema, designTaskSchema } from '../design/design-task';
-import { ACTIONS } from '#laboratory/guidance/parts.ts';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { problemOptionsSchema } from '../problems/problem-options';
 import { normalizeStudentId } from './student-id';

@@ -1,7 +1,8 @@
 // Decides which commands a student may issue in an exercise.
+
+import type { Action } from '#laboratory/guidance/parts.ts';
 import type { Command, LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
 import type { Exercise } from './exercise';
-import type { Action } from '#laboratory/guidance/parts.ts';
 
 /** The action that an exercise must allow, or the wording for a command that no exercise can allow. */
 type Permission = Action | { readonly forbidden: string };

@@ -1,10 +1,10 @@
 // Checks that no exercise can be solved in fewer commands than its par (its target number of commands). Tries all short
 // command sequences, varying the client, node and delay.
 import { beforeAll, expect, inject, it } from 'vitest';
+import type { Action } from '#laboratory/guidance/parts.ts';
 import type { LoggedCommand } from '#simulator/cluster/conductor/commands/command.ts';
 import { EXERCISES } from '../content/exercises/index';
 import { cut, get, heal, kill, put, remove, type Step, setClock, start, wipe } from '../exercises/commands';
-import type { Action } from '#laboratory/guidance/parts.ts';
 import { checkGoalWithSeed, countCommands, type StudentWork } from './attempt';
 import { prepareGrading } from './grading';
 import { REFERENCE_ATTEMPTS, workOf } from './testing/solutions';

@@ -2,10 +2,10 @@
 import { LabError } from '#base/lab-error.ts';
 import { didYouMean } from '#base/text/did-you-mean.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { type Settings, type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { EXERCISES, getExercise } from '../content/exercises/index';
 import type { Exercise } from '../exercises/exercise';
-import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { createVariant, type Variant } from '../exercises/variant';
 import { decodeCustomExercise } from './custom-exercise';
 

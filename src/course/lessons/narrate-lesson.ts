@@ -1,10 +1,10 @@
 // Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
 // its claims. The page later replays the same run on Web Workers.
 
-import type { TextSpan } from '#base/text/text-span.ts';
 import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type PathLocator, pathText } from '#base/text/locator.ts';
+import type { TextSpan } from '#base/text/text-span.ts';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';

@@ -5,7 +5,6 @@ import { page, userEvent } from 'vitest/browser';
 import { labTime } from '#base/ids.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { type MountOptions, mount, textProblems } from '#laboratory/testing/mount.tsx';
-import { mountLaboratory, mountLesson } from '#laboratory/testing/mount-page.tsx';
 import { CHAPTER_NAMES } from '../content/lessons/chapter-names';
 import { parseAddressFields } from '../problems/kinds/parse-address';
 import { answerKey } from '../problems/marking';
@@ -18,6 +17,7 @@ import { ProblemPage } from './problems/problem-page';
 import { ProblemBody } from './problems/problem-sheet';
 import { continueLesson, replayStep, setAutoplay, shownLesson } from './session/commands';
 import { recordPrediction } from './state/course-progress';
+import { mountLesson, mountWithCourse } from './testing/mount-course';
 
 // The demo's picture shows what each of its sentences says.
 describe('the demo', () => {
@@ -173,7 +173,7 @@ describe('the order of a step', () => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
   async function openChapter(name: string, step: number, options?: MountOptions): Promise<void> {
-    await mountLaboratory(options);
+    await mountWithCourse(options);
     window.focus(); // a lesson does not take the focus from the page around its frame
     await startBuiltInLesson({ name, step });
   }

@@ -7,10 +7,12 @@ import { nodeId } from '#base/ids.ts';
 import { requireTask } from '#course/grading/task.ts';
 import { draftFromFile } from '#course/lessons/editing/draft.ts';
 import { LESSON_FORMAT, LESSON_VERSION } from '#course/lessons/lesson-schema.ts';
+import { COURSE_SLOTS } from '#course/page/course-slots.tsx';
 import { ExerciseCard } from '#course/page/exercises/exercise-card.tsx';
 import { openExercise } from '#course/page/exercises/open-exercise.ts';
 import { setDraft, useDraft } from '#course/page/lesson-editor/draft-store.ts';
 import { branchFromLesson, startLesson } from '#course/page/session/commands.ts';
+import { mountWithCourse } from '#course/page/testing/mount-course.tsx';
 import { debuggedResult, setClusterConflict, useClusterConflict } from '#debugger/page/cluster-conflict.ts';
 import { createActions } from '#laboratory/actions/actions.ts';
 import { openInLaboratory } from '#laboratory/compare/open-design.ts';
@@ -24,7 +26,6 @@ import { labOf, MAIN_RUN, shownRun, showRun, useRuns } from '#laboratory/state/r
 import { askWhy, openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
 import { useWorkload } from '#laboratory/state/workload.ts';
 import { createLab, mount } from '#laboratory/testing/mount.tsx';
-import { mountLaboratory } from '#laboratory/testing/mount-page.tsx';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { captureRun, endOfRun, type Run } from '#simulator/lab/runs/run-file.ts';
 
@@ -36,10 +37,10 @@ function shownLab(): ObservableLab {
   return lab;
 }
 
-const undo = () => createActions(shownLab()).undoLastAction();
-const redo = () => createActions(shownLab()).redoLastAction();
+const undo = () => createActions(shownLab(), COURSE_SLOTS).undoLastAction();
+const redo = () => createActions(shownLab(), COURSE_SLOTS).redoLastAction();
 const put = (value: string) => shownLab().put('cart', value);
-const mountSmallCluster = async () => mountLaboratory({ lab: await createLab({ nodes: 3 }) });
+const mountSmallCluster = async () => mountWithCourse({ lab: await createLab({ nodes: 3 }) });
 /** Draws nothing, which is much faster. */
 const openSmallCluster = async () => mount(null, { lab: await createLab({ nodes: 3 }) });
 
@@ -136,7 +137,7 @@ it('an experiment in a lesson is saved, even if it begins with an Undo', async (
   await startLesson(lessonWith({ kill: 'n2' }));
   await expect.poll(() => shownLab().commandLog()).toHaveLength(1);
   useUiStore.getState().goTo({ at: shownLab().now() });
-  await branchFromLesson(() => createActions(shownLab()).branchHere());
+  await branchFromLesson(() => createActions(shownLab(), COURSE_SLOTS).branchHere());
 
   await undo();
   expect(shownLab().commandLog()).toEqual([]);

@@ -3,7 +3,6 @@
 
 import type { MessageId, NodeId, RequestId } from '#base/ids.ts';
 import { truncateEnd, truncateMiddle } from '#base/text/truncate.ts';
-import { branchFromLesson, shownLesson } from '#course/page/session/commands.ts';
 import type {
   ClientPutOptions,
   GetOptions,
@@ -35,11 +34,22 @@ import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
 import { SAMPLES, type Sample, type StorageGoal, withoutPlayback, writeUntil } from './sample-data';
 import { undoActions } from './undo-action';
+import type { UndoFollower } from './undo-choice';
 
 export type Actions = ReturnType<typeof createActions>;
 
-export function createActions(lab: ObservableLab) {
-  const onViewingHistory = () => (shownLesson() === undefined ? notifyViewingHistory() : notifyLessonActive(lab));
+/** The callbacks through which a product takes part in the actions. */
+export interface ActionSlots {
+  /** Is called for an action while the past is displayed. Returns true if it has told the user why that cannot run. */
+  readonly explainPast?: (lab: ObservableLab) => boolean;
+  /** Is called before each Undo and Redo. */
+  readonly loadUndoFollower?: () => Promise<UndoFollower>;
+}
+
+export function createActions(lab: ObservableLab, { explainPast, loadUndoFollower }: ActionSlots = {}) {
+  const onViewingHistory = (): void => {
+    if (!explainPast?.(lab)) notifyViewingHistory();
+  };
   const run = createActionRunner(lab, onViewingHistory);
   return {
     ...requestActions(lab, run),
@@ -50,7 +60,7 @@ export function createActions(lab: ObservableLab) {
       run(() => lab.runFor(1000 * seconds), { kind: 'batch', name: `wait ${seconds} s`, isRepeatable: true }),
     ...playbackActions(lab),
     ...branchActions(lab),
-    ...undoActions(() => mayAct(onViewingHistory)),
+    ...undoActions(() => mayAct(onViewingHistory), loadUndoFollower),
   };
 }
 
@@ -65,14 +75,6 @@ function notifyViewingHistory(): void {
     id: HISTORY_TOAST,
     description: 'Go back to now to act on the cluster.',
     action: { label: 'Back to now', onClick: () => useUiStore.getState().goTo('live') },
-  });
-}
-
-function notifyLessonActive(lab: ObservableLab): void {
-  toast('The lesson controls this cluster.', {
-    id: HISTORY_TOAST,
-    description: 'You can experiment from this step and return to it afterwards.',
-    action: { label: 'Open the lab', onClick: () => void branchFromLesson(branchActions(lab).branchHere) },
   });
 }
 

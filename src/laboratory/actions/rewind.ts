@@ -1,6 +1,6 @@
 // Carries out Undo and Redo: rebuilds another state of the displayed run in a new lab, and puts that in the old one's
 // place. Until then the old lab stays on the screen, with its clock held.
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
+
 import { type LabTime, labTime } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
@@ -23,6 +23,7 @@ import { onHashChange } from '../browser/address';
 import { IS_EMBED } from '../browser/embedding';
 import { ask } from '../browser/question-toast';
 import { toast } from '../browser/toast';
+import { useGuidance } from '../guidance/guidance';
 import { holdClock, playbackOf } from '../playback/store';
 import {
   classEndOf,
@@ -39,7 +40,7 @@ import {
 import { clearLastResponses, selectKeyAndFillForm } from '../state/clients';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, replaceLab, useRuns } from '../state/runs';
 import { makeChoice, useUiStore } from '../state/ui-store';
-import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST } from './undo-choice';
+import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST, type UndoFollower } from './undo-choice';
 
 const QUESTION_TOAST = 'undo-question';
 const FAILURE_TOAST = 'undo-failure';
@@ -62,13 +63,17 @@ const openRunOf = (lab: ObservableLab): OpenRun | undefined => useRuns.getState(
 const isStored = (lab: ObservableLab): boolean => lab === useRuns.getState().mainLab && lab.executor === 'workers';
 
 /** If the Undo would take long and `confirm` is given, only asks, and calls `confirm` if the user agrees. */
-export async function undo(lab: ObservableLab, confirm: (() => void) | undefined): Promise<void> {
+export async function undo(
+  lab: ObservableLab,
+  confirm: (() => void) | undefined,
+  follower: UndoFollower | undefined,
+): Promise<void> {
   await whenLastActionLogged(lab);
   const choice = chooseUndo(lab);
   if ('whyNot' in choice) return notify(choice.whyNot);
 
   let description: string | undefined;
-  let draftNote: string | undefined;
+  let followerNote: string | undefined;
   const action = await changeState(lab, 'Undo', async () => {
     // This waits for the commands that are on their way to the log, so the last action is known only afterwards.
     const present = await captureLabState(lab, isStored(lab));
@@ -81,9 +86,9 @@ export async function undo(lab: ObservableLab, confirm: (() => void) | undefined
       return undefined;
     }
 
-    const followInDraft = await planDraftUndo(present, action);
+    const follow = await follower?.planUndo(present, action);
     const onReached = (): void => {
-      draftNote = followInDraft?.();
+      followerNote = follow?.();
     };
 
     // Consecutive Undos need only the first one's record.
@@ -95,14 +100,17 @@ export async function undo(lab: ObservableLab, confirm: (() => void) | undefined
     const history = { ...historyUntil(historyOf(lab), { session: action.session, index: action.from }), undone };
     return { state, action, history, save, onReached };
   });
-  if (action !== undefined) notify(`Undone: ${action.label}`, [description, draftNote].join(' ').trim() || undefined);
+  if (action !== undefined)
+    notify(`Undone: ${action.label}`, [description, followerNote].join(' ').trim() || undefined);
 }
 
-export async function redo(lab: ObservableLab): Promise<void> {
+export async function redo(lab: ObservableLab, follower: UndoFollower | undefined): Promise<void> {
   const action = await changeState(lab, 'Redo', async () => {
     await lab.traceHash(); // waits for the commands that are on their way to the log
     const undone = undoneAction(lab);
-    return undone && { ...undone.before, action: undone.action, onReached: () => redoInDraft(undone.before.state) };
+    return (
+      undone && { ...undone.before, action: undone.action, onReached: () => follower?.onRedo(undone.before.state) }
+    );
   });
   if (action !== undefined) notify(`Redone: ${action.label}`);
 }

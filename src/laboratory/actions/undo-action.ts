@@ -6,7 +6,7 @@ import { actionText } from '../playback/queue';
 import { playbackOf } from '../playback/store';
 import { finishImports } from '../state/importing';
 import { labOf, useRuns } from '../state/runs';
-import { notify, redoLabel } from './undo-choice';
+import { notify, redoLabel, type UndoFollower } from './undo-choice';
 
 export const loadRewind = () => withChunkRetry(() => import('./rewind'));
 
@@ -14,7 +14,7 @@ export const loadRewind = () => withChunkRetry(() => import('./rewind'));
 let lastTurn: Promise<void> = Promise.resolve();
 
 /** `mayAct` says why, if the user cannot act at present. */
-export function undoActions(mayAct: () => boolean) {
+export function undoActions(mayAct: () => boolean, loadFollower: (() => Promise<UndoFollower>) | undefined) {
   const inTurn = (work: (lab: ObservableLab) => Promise<void>): Promise<void> => {
     const { shown } = useRuns.getState();
     lastTurn = lastTurn
@@ -32,7 +32,7 @@ export function undoActions(mayAct: () => boolean) {
 
     await finishImports(lab);
     const confirm = () => void inTurn((current) => undo(current, true));
-    await (await loadRewind()).undo(lab, isConfirmed ? undefined : confirm);
+    await (await loadRewind()).undo(lab, isConfirmed ? undefined : confirm, await loadFollower?.());
   };
 
   return {
@@ -40,7 +40,7 @@ export function undoActions(mayAct: () => boolean) {
     redoLastAction: () =>
       inTurn(async (lab) => {
         if (redoLabel(lab) === undefined) notify('There is nothing to redo.');
-        else await (await loadRewind()).redo(lab);
+        else await (await loadRewind()).redo(lab, await loadFollower?.());
       }),
   };
 }

@@ -1,9 +1,10 @@
 // Says what Undo and Redo would do, or why they cannot.
 
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { CommandRange, LabState } from '#simulator/lab/browser-session/lab-state.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { toast } from '../browser/toast';
+import { useGuidance } from '../guidance/guidance';
 import { actionText, queuedActions } from '../playback/queue';
 import { playbackOf } from '../playback/store';
 import { actionBefore, classEndOf, isBefore, type PastAction, undoneAction } from '../state/action-history';
@@ -18,6 +19,14 @@ const NOTICE_MS = 4000;
 /** Replaces the last notice about Undo, which may have had a description, a button and no time limit. */
 export const notify = (text: string, description?: string): void =>
   toast(text, { id: UNDO_TOAST, description, action: undefined, duration: NOTICE_MS });
+
+/** Keeps a product's own record of the actions in step with Undo and Redo. */
+export interface UndoFollower {
+  /** Rejects to prevent the Undo. The function is called once the Undo has succeeded, and returns a note for the user. */
+  planUndo(present: LabState, action: CommandRange): Promise<(() => string | undefined) | undefined>;
+  /** `state` is the `present` of the Undo that is taken back. */
+  onRedo(state: LabState): void;
+}
 
 type UndoChoice = { readonly action: PastAction } | { readonly whyNot: string };
 

@@ -1,11 +1,10 @@
 // Choosing keys and clients: the row of recent keys above the network, and the form that follows it.
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import { createActions } from '../actions/actions';
 import { AddNodeDialog } from '../membership/add-node-dialog';
 import { createLab, mount, textProblems } from '../testing/mount';
-import { mountLaboratory, mountLesson } from '../testing/mount-page';
+import { mountLaboratory } from '../testing/mount-page';
 import { makeReplicasDiffer } from '../views/merkle/merkle-actions';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
@@ -64,18 +63,6 @@ it('shows a long key, for which the tip makes room', async () => {
 
   await expect.poll(() => all('[data-network-key]')[0]?.textContent).toMatch(/^customer.*9a$/);
   expect(textProblems(all('[data-ring]')[0])).toEqual([]);
-});
-
-it('offers no other key in a lesson, or while student text is hidden', async () => {
-  await mountLaboratory({ lab: await labWithConflict() });
-  await expect.poll(row).toHaveLength(3);
-  useTeaching.setState({ hidesStudentText: true });
-  await expect.poll(row).toEqual([]);
-
-  useTeaching.setState({ hidesStudentText: false });
-  await mountLesson('leaderless-replication', 1);
-  await expect.poll(() => all('.lesson-stage [data-node]').length).toBeGreaterThan(0);
-  expect(row()).toEqual([]);
 });
 
 it('does not replace siblings with an empty box', async () => {

@@ -7,6 +7,7 @@ import { driveReplay } from '../playback/replay';
 import { playbackOf } from '../playback/store';
 import { type ShownView, ViewSource } from '../playback/view-source';
 import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
+import { useScreenSlots } from './screen-slots';
 
 interface LabContextValue {
   readonly lab: ObservableLab;
@@ -25,14 +26,15 @@ interface LabProviderProps {
 }
 
 export function LabProvider({ lab, leader, children }: LabProviderProps) {
+  const slots = useScreenSlots();
   const parts = useMemo(
     () => ({
       lab,
       source: new ViewSource(lab, leader),
-      actions: createActions(lab),
+      actions: createActions(lab, slots),
       guaranteeMonitor: new GuaranteeMonitor(lab),
     }),
-    [lab, leader],
+    [lab, leader, slots],
   );
   useEffect(() => parts.source.connect(), [parts]);
   useEffect(() => (leader === undefined ? driveReplay(lab, playbackOf(lab)) : undefined), [lab, leader]);

@@ -13,8 +13,8 @@ export interface ViewControls {
   watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void;
   /** Opens Compare with a design for each consistency level. */
   compareLevels(): void;
-  /** Opens these versions of a key in the conflict debugger. */
-  debugVersions(lab: ObservableLab, key: string, ids: readonly string[]): void;
+  /** Opens these versions of a key in a product that debugs merges. Without it, the views have no such button. */
+  debugVersions?(lab: ObservableLab, key: string, ids: readonly string[]): void;
   openDynamoExample(): void;
 }
 

@@ -1,15 +1,14 @@
 // Global keyboard shortcuts. Plain keys are ignored while the user types or when the focused widget handles them.
 
 import { useEffect } from 'react';
-import { leavePresentation, lessonShortcutHandler } from '#course/page/lessons/lesson-shortcuts.ts';
-import { isLessonFinished } from '#course/page/session/active-lesson.ts';
-import { shownLesson } from '#course/page/session/commands.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Actions } from '../actions/actions';
 import { toast } from '../browser/toast';
 import { useActions, useLab } from '../context/lab-context';
 import { currentNodes } from '../context/nodes';
+import { type ScreenSlots, useScreenSlots } from '../context/screen-slots';
 import { shownView } from '../playback/store';
+import { useScreen } from '../screen/use-screen';
 import { focusClientForm } from '../state/clients';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { leaveField, shouldSpaceActivate } from './focus';
@@ -21,26 +20,32 @@ const WIDGETS_WITH_ARROWS =
 export function useShortcuts(): void {
   const lab = useLab();
   const actions = useActions();
+  const slots = useScreenSlots();
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing) return;
-      const act = shortcutAction(event, lab, actions);
+      const act = shortcutAction(event, lab, actions, slots);
       if (act === undefined) return;
       event.preventDefault();
       if (!event.repeat || allowsRepeat(event.key)) act();
     };
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
-  }, [lab, actions]);
+  }, [lab, actions, slots]);
 }
 
-/** Whether holding the key down repeats its shortcut: only for the arrow keys, and not during a lesson. */
+/** Whether holding the key down repeats its shortcut: only for the arrow keys, and not during a tour's steps. */
 function allowsRepeat(key: string): boolean {
-  const lesson = shownLesson();
-  return /^Arrow/.test(key) && (lesson === undefined || isLessonFinished(lesson));
+  const { guide } = useScreen.getState();
+  return /^Arrow/.test(key) && (guide === undefined || guide.isFinished);
 }
 
-function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actions): (() => void) | undefined {
+function shortcutAction(
+  event: KeyboardEvent,
+  lab: ObservableLab,
+  actions: Actions,
+  slots: ScreenSlots,
+): (() => void) | undefined {
   const { dialog, hasCharacterShortcuts, choose } = useUiStore.getState();
   const key = normalizedKey(event);
   if ((event.ctrlKey || event.metaKey) && key === 'k') {
@@ -50,11 +55,11 @@ function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actio
   if ((event.ctrlKey || event.metaKey) && key === 'z' && dialog === undefined && !isTyping(target))
     return () => void (event.shiftKey ? actions.redoLastAction() : actions.undoLastAction());
   if (event.ctrlKey || event.metaKey || event.altKey || dialog !== undefined) return undefined;
-  if (key === 'Escape') return escapeAction(target, actions);
+  if (key === 'Escape') return escapeAction(target, actions, slots);
   if (isTyping(target) || target?.closest('[role=dialog],[role=menu]')) return undefined;
   // Speech input and a slipping hand both type characters, so these shortcuts can be turned off (WCAG 2.1.4).
   if (key.length === 1 && !hasCharacterShortcuts) return undefined;
-  return plainKeyAction(key, target, lab, actions);
+  return plainKeyAction(key, target, lab, actions, slots);
 }
 
 function plainKeyAction(
@@ -62,13 +67,14 @@ function plainKeyAction(
   target: Element | undefined,
   lab: ObservableLab,
   actions: Actions,
+  slots: ScreenSlots,
 ): (() => void) | undefined {
   const { select, selectedNode } = useUiStore.getState();
   const hasArrows = target?.closest(WIDGETS_WITH_ARROWS) != null;
   const hasPaging = target?.closest('[role=slider],[type=range],[role=option]') != null;
   const isWidgetKey = key === ' ' ? shouldSpaceActivate(target) : hasArrows && /^(Arrow|Page)/.test(key);
-  const lessonAction = isWidgetKey ? undefined : lessonShortcutHandler(key);
-  if (lessonAction !== undefined) return lessonAction;
+  const slotAction = isWidgetKey ? undefined : slots.shortcutHandler?.(key);
+  if (slotAction !== undefined) return slotAction;
 
   switch (key) {
     case ' ':
@@ -109,13 +115,13 @@ function plainKeyAction(
   }
 }
 
-/** Escape exits the first of these that is active: a text field, presentation mode, Why?, the enlarged ring, history, the selection. */
-function escapeAction(target: Element | undefined, actions: Actions): () => void {
+/** Escape exits the first of these that is active: a text field, a product's own mode, Why?, the enlarged ring, history, the selection. */
+function escapeAction(target: Element | undefined, actions: Actions, slots: ScreenSlots): () => void {
   return () => {
     const { viewPosition, question, isRingEnlarged, choose, clearSelection } = useUiStore.getState();
     const { stage } = shownView();
     if (target instanceof HTMLElement && isTyping(target)) leaveField(target);
-    else if (leavePresentation()) return;
+    else if (slots.onEscape?.()) return;
     else if (question !== undefined) choose({ question: undefined });
     else if (isRingEnlarged && stage === 'ring') choose({ isRingEnlarged: false });
     else if (viewPosition !== 'live') actions.backToNow();

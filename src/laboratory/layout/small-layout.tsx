@@ -1,11 +1,10 @@
 // The laboratory, an exercise or a finished lesson in a small window. A narrow window stacks the card, the stage and a
 // form of one row. A low one, such as a phone held sideways, puts the card and the form beside the stage, as a lesson does.
 
-import { CourseCard } from '#course/page/layout/course-card.tsx';
-import { prefetchedComponent } from '../browser/lazy-component';
 import { QuickForm } from '../client-panel/request-form';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useViewSelector } from '../context/lab-context';
+import { useScreenSlots } from '../context/screen-slots';
 import { WelcomeCard } from '../help/welcome-card';
 import { useReplay } from '../playback/rerun-playback';
 import { useScreen, useShows } from '../screen/use-screen';
@@ -15,11 +14,8 @@ import { HistoryBanner } from './lab-layout';
 import { NarratedStage } from './narrated-stage';
 import { StagePanel } from './stage-panel';
 
-const FaultControls = prefetchedComponent(
-  async () => (await import('#course/page/exercises/fault-controls.tsx')).FaultControls,
-);
-
 export function SmallLayout() {
+  const { Card, FaultControls } = useScreenSlots();
   const isLow = useScreen((screen) => screen.isLow);
   const isStage = useShows('stage');
   const hasCard = useShows('course-card');
@@ -40,7 +36,7 @@ export function SmallLayout() {
     <div className={`flex min-w-0 flex-1 flex-col ${isLow || hasCard ? 'low-stage' : ''}`}>
       <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
       <ErrorBoundary name="The exercise’s controls" look="bar">
-        {hasFaults && <FaultControls />}
+        {hasFaults && FaultControls && <FaultControls />}
       </ErrorBoundary>
     </div>
   );
@@ -53,7 +49,7 @@ export function SmallLayout() {
             <div
               className={`flex shrink-0 flex-col border-r border-line bg-panel ${hasCard ? 'w-[min(42%,24rem)]' : 'w-[clamp(16rem,33%,24rem)]'}`}
             >
-              <CourseCard className="low-lesson min-h-0 flex-1" />
+              {Card && <Card className="low-lesson min-h-0 flex-1" />}
               {hasWelcome && <WelcomeCard compact />}
               {!hasCard && !hasWelcome && (
                 <div className="min-h-0 flex-1">
@@ -81,7 +77,7 @@ export function SmallLayout() {
 
   return (
     <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
-      <CourseCard className="max-h-[35%] border-b has-[[aria-label=Exercise]]:max-h-[42%] border-line" />
+      {Card && <Card className="max-h-[35%] border-b has-[[aria-label=Exercise]]:max-h-[42%] border-line" />}
       {hasWelcome && <WelcomeCard compact />}
       <NarratedStage below={below}>{stage}</NarratedStage>
     </div>

@@ -2,12 +2,12 @@
 
 import { Loader } from 'lucide-react';
 import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
+import { prefetchedComponent } from '../browser/lazy-component';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useLab } from '../context/lab-context';
+import { useScreenSlots } from '../context/screen-slots';
 import { useNarration } from '../context/use-narration';
+import { useGuidance } from '../guidance/guidance';
 import { useIsRestoring, useWillBeReplaced } from '../state/restoring';
 import { useUiStore } from '../state/ui-store';
 import { StageView } from '../views/stage-view';
@@ -15,7 +15,6 @@ import { OnStage } from '../views/why/why-button';
 import { StageNotices } from './stage-notices';
 
 const WatchBar = prefetchedComponent(async () => (await import('../traffic/watch-bar')).WatchBar);
-const DiskShares = lazyComponent(async () => (await import('#course/page/lessons/disk-shares.tsx')).DiskShares);
 const WhyView = prefetchedComponent(async () => (await import('../why/why-view')).WhyView);
 
 /** Without the history, these views would show no requests, or renumber the versions. The Overview takes their place. */
@@ -28,9 +27,9 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const chosen = useNarration((story) => only ?? story.stage);
   const stage = isRestoring && HISTORY_VIEWS.includes(chosen) ? 'ring' : chosen;
   const question = useUiStore((ui) => (only === undefined && !isRestoring ? ui.question : undefined));
-  const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise);
-  const capacities = stage === 'ring' && exercise?.actions.length === 0 ? exercise.show?.capacities : undefined;
-  const view = capacities === undefined ? <StageView stage={stage} /> : <DiskShares sizes={capacities} />;
+  const { DiskShares } = useScreenSlots();
+  const sizes = useGuidance(({ task }) => (stage === 'ring' ? task?.diskSizes : undefined));
+  const view = sizes && DiskShares ? <DiskShares sizes={sizes} /> : <StageView stage={stage} />;
   const isRing = stage === 'ring' && question === undefined;
 
   if (useWillBeReplaced(lab))

@@ -1,6 +1,6 @@
 // The features' controls that the page and embeds pass to the views.
 
-import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
+import { withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { showError } from '../browser/toast';
 import type { ViewControls } from '../context/view-controls';
@@ -21,12 +21,5 @@ export const FEATURE_CONTROLS: ViewControls = {
     withChunkRetry(() => import('../compare/comparison-source'))
       .then((source) => source.compareLevels(useRuns.getState().shown))
       .catch(showError);
-  },
-
-  debugVersions(lab, key, ids) {
-    withChunkRetry(() => import('#debugger/page/open-siblings.ts')).then(
-      ({ debugVersions }) => debugVersions(lab, key, ids),
-      reportUnlessCancelled,
-    );
   },
 };

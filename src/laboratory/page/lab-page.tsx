@@ -3,19 +3,15 @@
 import { useEffect, useId, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { STAGE_NAMES } from '#base/view-names.ts';
-import { ArrivalFromLesson } from '#course/page/lessons/arrival-from-lesson.tsx';
-import { chapterOf } from '#course/page/lessons/chapter-progress.tsx';
-import { isLessonFinished } from '#course/page/session/active-lesson.ts';
-import { shownExerciseOf, shownLessonOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import { currentHash, onHashChange } from '../browser/address';
-import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
+import { prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useLab, useViewSelector } from '../context/lab-context';
+import { useScreenSlots } from '../context/screen-slots';
 import { useNarration } from '../context/use-narration';
+import { useGuidance } from '../guidance/guidance';
 import { useShortcuts } from '../keyboard/use-shortcuts';
 import { LabLayout } from '../layout/lab-layout';
 import { Narration } from '../layout/narrated-stage';
@@ -32,19 +28,8 @@ import { TopBar } from '../top-bar/top-bar';
 import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
 import { LazyDialogs } from './lazy-dialogs';
 
-const RunStrip = prefetchedComponent(async () => (await import('../top-bar/run-strip')).RunStrip);
-const LessonBar = prefetchedComponent(async () => (await import('#course/page/layout/lesson-bar.tsx')).LessonBar);
+const PlainRunStrip = prefetchedComponent(async () => (await import('../top-bar/run-strip')).RunStrip);
 const StoryAnnouncer = prefetchedComponent(async () => (await import('../story/story-announcer')).StoryAnnouncer);
-const LessonLayout = prefetchedComponent(
-  async () => (await import('#course/page/layout/lesson-layout.tsx')).LessonLayout,
-);
-const PracticeLayout = prefetchedComponent(
-  async () => (await import('#course/page/layout/practice-layout.tsx')).PracticeLayout,
-);
-const ExerciseLayout = prefetchedComponent(
-  async () => (await import('#course/page/layout/exercise-layout.tsx')).ExerciseLayout,
-);
-const ClassBar = lazyComponent(async () => (await import('#course/page/live-class/class-bar.tsx')).ClassBar);
 
 export function LabPage() {
   useRemovePlaceholder();
@@ -55,11 +40,12 @@ export function LabPage() {
   const layoutId = useId();
   const lab = useLab();
   const [shownSince] = useState(() => lab.now());
-  const { layout, size, guide, hasLargeType } = useScreen(
-    useShallow(({ layout, size, guide, hasLargeType }) => ({ layout, size, guide, hasLargeType })),
+  const { layout, size, hasLargeType } = useScreen(
+    useShallow(({ layout, size, hasLargeType }) => ({ layout, size, hasLargeType })),
   );
   const shows = useScreen(useShallow((screen) => screen.shows));
-  const { isTeaching } = useTeaching();
+  const { Layout, GuideBar, RunStrip = PlainRunStrip, Banner, Arrival } = useScreenSlots();
+  const isSlotLayout = layout === 'lesson' || layout === 'practice' || layout === 'exercise';
   useLargeType(hasLargeType);
 
   return (
@@ -69,21 +55,17 @@ export function LabPage() {
       </ErrorBoundary>
       <ErrorBoundary name="The top bar" look="bar">
         {shows['top-bar'] && <TopBar screen={size} />}
-        {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
+        {shows['lesson-bar'] && GuideBar && <GuideBar />}
         {shows['run-strip'] && <RunStrip />}
         <StatusBanner canShare />
       </ErrorBoundary>
-      <ErrorBoundary name="The class bar" look="bar">
-        {isTeaching && <ClassBar />}
-      </ErrorBoundary>
+      {Banner && <Banner />}
       <main className="min-h-0 flex-1" tabIndex={-1}>
-        <ArrivalFromLesson />
+        {Arrival && <Arrival />}
         {/* The id keeps this block in the accessibility tree. Without one, Orca leaves the focus for any tab that appears. */}
         <div id={layoutId} className="h-full">
           {layout === 'ring-only' && <StagePanel only="ring" />}
-          {guide !== undefined && <LessonLayout lesson={guide} />}
-          {layout === 'practice' && <PracticeLayout />}
-          {layout === 'exercise' && <ExerciseLayout />}
+          {isSlotLayout && Layout && <Layout />}
           {layout === 'small' && <SmallLayout />}
           {layout === 'laboratory' && <LabLayout />}
         </div>
@@ -102,17 +84,11 @@ export function LabPage() {
 
 /** Undefined for the ring of the user's own cluster, which is the home page. */
 function useLabTitle(): string | undefined {
-  const lesson = useSession(shownLessonOf);
-  const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise.title);
+  const title = useGuidance((guidance) => guidance.title);
   const run = useRuns((runs) => shownRun(runs)?.name);
   const stage = useNarration((story) => story.stage);
 
-  if (lesson !== undefined) {
-    const chapter = chapterOf(lesson);
-    const name = chapter === undefined ? lesson.story.title : `Chapter ${chapter.number}: ${chapter.problem}`;
-    return isLessonFinished(lesson) ? name : `${name} (step ${lesson.step + 1})`;
-  }
-  if (exercise !== undefined) return `Exercise: ${exercise}`;
+  if (title !== undefined) return title;
   if (run !== undefined) return `${STAGE_NAMES[stage]}: ${run}`;
   return stage === 'ring' ? undefined : STAGE_NAMES[stage];
 }

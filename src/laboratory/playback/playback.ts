@@ -1,6 +1,5 @@
 // The state of one lab's playback, and what `step` may know about the present.
 
-import type { StepChoice } from '#laboratory/guidance/guidance.ts';
 import { type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
 import type { Mechanism, Stage } from '#base/view-names.ts';
 import type { LabStatus, ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
@@ -10,6 +9,7 @@ import type { LabEvent } from '#simulator/trace/events/event.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import type { StepChoice } from '../guidance/guidance';
 import type { ViewPosition } from '../state/ui-store';
 
 /** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */

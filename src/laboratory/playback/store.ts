@@ -1,6 +1,5 @@
 // Gives each lab its playback, and feeds that with what happens on the page.
 
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
@@ -8,6 +7,7 @@ import type { ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
 import { hasProgram, onFirstProgramCall } from '#simulator/lab/browser-session/global-lab.ts';
 import { onWatchedElsewhere } from '#simulator/lab/tabs/relay.ts';
 import { showError } from '../browser/toast';
+import { useGuidance } from '../guidance/guidance';
 import { useLoadingPictures } from '../state/loading-pictures';
 import { labOf, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';

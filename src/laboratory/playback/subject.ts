@@ -1,10 +1,11 @@
 // Completes the subject of the screen: the one key and the one request that every part of it shows. The views' models
 // take both as given.
-import type { StepChoice } from '#laboratory/guidance/guidance.ts';
+
 import type { RequestId } from '#base/ids.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { ClusterView, KeyView } from '#simulator/trace/views/views.ts';
+import type { StepChoice } from '../guidance/guidance';
 import { isLoaded } from '../selectors/subject';
 import type { Subject } from './playback';
 

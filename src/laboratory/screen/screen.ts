@@ -1,9 +1,18 @@
 // Decides the page's layout, its visible parts and the allowed actions, from the guidance and the window.
 
-import type { Guidance, Guide } from '../guidance/guidance';
-import type { Activity } from '../state/runs';
 import { STAGES, type Stage } from '#base/view-names.ts';
-import { type Action, type ControlPart, type DiagramPart, type ExercisePart, type FramePart, type NetworkPart, NO_PARTS, type PagePart } from '../guidance/parts';
+import type { Guidance, Guide } from '../guidance/guidance';
+import {
+  type Action,
+  type ControlPart,
+  type DiagramPart,
+  type ExercisePart,
+  type FramePart,
+  type NetworkPart,
+  NO_PARTS,
+  type PagePart,
+} from '../guidance/parts';
+import type { Activity } from '../state/runs';
 
 export type ScreenSize = 'desk' | 'tablet' | 'phone';
 

@@ -1,9 +1,9 @@
 // The hooks through which views ask whether a part shows or an action is allowed.
 
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
+import { useGuidance } from '../guidance/guidance';
 import { type Action, type DiagramPart, NO_PARTS, type PagePart } from '../guidance/parts';
 import { type Screen, screenOf, showsInMainDiagram } from './screen';
 import { readViewport, watchViewport } from './viewport';

@@ -1,11 +1,7 @@
-// Dialog for sharing the displayed lesson or run as a link, file, embed or picture, or saving the run in this browser.
+// Dialog for sharing the displayed run as a link, file, embed or picture, or saving the run in this browser.
 
 import { type ReactNode, useState } from 'react';
 import { STAGE_NAMES, STAGES } from '#base/view-names.ts';
-import { LessonShareDialog } from '#course/page/lessons/lesson-share-dialog.tsx';
-import { isBuiltInLesson } from '#course/page/session/active-lesson.ts';
-import { shownExerciseOf, shownLessonOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
 import { type Run, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
 import { saveRun } from '#simulator/lab/runs/saved-runs.ts';
 import { pageUrl } from '../browser/address';
@@ -16,8 +12,10 @@ import { DialogFrame } from '../components/dialog-frame';
 import { Input, Labelled, Select } from '../components/fields';
 import { SegmentedControl } from '../components/segmented-control';
 import { useViewSelector } from '../context/lab-context';
+import { useScreenSlots } from '../context/screen-slots';
 import { useNarration } from '../context/use-narration';
 import { clockText } from '../format/numbers';
+import { useGuidance } from '../guidance/guidance';
 import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { useScreen } from '../screen/use-screen';
 import { requestPersistence } from '../state/persistent-storage';
@@ -37,19 +35,11 @@ interface ShareDialogProps {
 }
 
 export function ShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
-  const lesson = useSession(shownLessonOf);
-  const [wantsRun, setWantsRun] = useState(false);
-  if (lesson === undefined || wantsRun) return <RunShareDialog {...{ slidesDialog, onClose }} />;
+  const { ShareDialog: TourDialog } = useScreenSlots();
+  const isTour = useGuidance(({ tour }) => tour !== undefined);
+  const runDialog = <RunShareDialog {...{ slidesDialog, onClose }} />;
 
-  const builtIn = isBuiltInLesson(lesson) ? lesson : undefined;
-  return (
-    <LessonShareDialog text={lesson.text} title={lesson.story.title} builtIn={builtIn} onClose={onClose}>
-      <Button look="link" className="mr-auto" onClick={() => setWantsRun(true)}>
-        Share only the run
-      </Button>
-      <Button onClick={() => openDialog('make-lesson')}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
-    </LessonShareDialog>
-  );
+  return isTour && TourDialog ? <TourDialog {...{ runDialog, onClose }} /> : runDialog;
 }
 
 function RunShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
@@ -63,16 +53,13 @@ function RunShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
   );
 }
 
-/** Offers the displayed exercise before its run. Assignments need storage, which embeds lack. */
+/** Offers the displayed task before its run. */
 function embedContents(run: Run): [EmbedContent, ...EmbedContent[]] {
   const content = { ...runLink(run), label: 'Run', title: run.name ?? 'run' };
-  const task = shownExerciseOf(useSession.getState())?.task;
-  if (task === undefined || task.assignment !== undefined) return [content];
+  const task = useGuidance.getState().task?.embed;
+  if (task === undefined) return [content];
 
-  return [
-    { label: 'Exercise', title: task.exercise.title, address: pageUrl(`#${task.link}`), note: undefined },
-    content,
-  ];
+  return [{ label: task.label, title: task.title, address: pageUrl(task.hash), note: undefined }, content];
 }
 
 const STARTS = [

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
@@ -8,7 +9,7 @@ import { captionsOf } from '../story/captions';
 import { scenesOf } from './scenes';
 import { planSlides } from './slide-plan';
 
-const CART = new URL('../../integration/fixtures/story/cart.json', import.meta.url);
+const CART = fixturePath('story', 'cart.json');
 const { script } = parseScript(readFileSync(CART, 'utf8'));
 
 async function slidesOf(steps = script.steps, config = {}) {

@@ -1,12 +1,13 @@
 // Says which action Undo would take back, and which one Redo would bring back. An action is a range of a lab's command
 // log. A command that is in no recorded range, such as a request or a program's call, is an action by itself.
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
+
 import { create } from 'zustand';
 import { getOrInsert } from '#base/collections.ts';
 import { truncateEnd } from '#base/text/truncate.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { CommandRange, LabState } from '#simulator/lab/browser-session/lab-state.ts';
 import { commandText } from '#simulator/lab/runs/command-text.ts';
+import { useGuidance } from '../guidance/guidance';
 import { labOf, useRuns } from './runs';
 
 export interface PastAction extends CommandRange {

@@ -1,6 +1,5 @@
 // While mounted, gives the displayed lab's story to its playback.
 
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useEffect } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
@@ -12,6 +11,7 @@ import { IS_EMBED } from '../browser/embedding';
 import { useLab } from '../context/lab-context';
 import { currentNodes } from '../context/nodes';
 import { currentChoices } from '../context/use-narration';
+import { useGuidance } from '../guidance/guidance';
 import { MIN_CAPTION_MS } from '../playback/caption-time';
 import { type Following, isReplaying, type Playback, type StoryView } from '../playback/playback';
 import { playableUntil } from '../playback/rerun-playback';

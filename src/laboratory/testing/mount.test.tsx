@@ -5,7 +5,7 @@ import { useScreen } from '../screen/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { StageView } from '../views/stage-view';
 import { createLab, mount, nextCaption, playUntil, screenshot, textProblems } from './mount';
-import { mountLaboratory, mountLesson } from './mount-page';
+import { mountLaboratory } from './mount-page';
 
 it('types, clicks and plays captions in the whole laboratory', async () => {
   const lab = await mountLaboratory({ ui: { theme: 'dark' } });
@@ -18,11 +18,6 @@ it('types, clicks and plays captions in the whole laboratory', async () => {
   expect(getComputedStyle(document.documentElement).colorScheme).toBe('dark');
   await screenshot('laboratory');
   expect(textProblems()).toEqual([]);
-});
-
-it('opens a step of a lesson', { tags: 'long' }, async () => {
-  await mountLesson('hinted-handoff', 1);
-  await expect.poll(() => document.title).toContain('(step 2)');
 });
 
 it('starts each test with fresh stores, in the window that it asks for', async () => {

@@ -9,7 +9,6 @@ import { toast } from 'sonner';
 import { afterEach, expect } from 'vitest';
 import { cdp, page, server } from 'vitest/browser';
 import { assert } from '#base/assert.ts';
-import { leaveLesson } from '#course/page/session/commands.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { playbackActions } from '../actions/playback-actions';
@@ -18,6 +17,7 @@ import { replaceHash } from '../browser/address';
 import { firstPaint, markFirstPaint } from '../browser/lazy-component';
 import { LabProvider } from '../context/lab-context';
 import { type ConfigInput, type Page, PageContext } from '../context/page-context';
+import { type ScreenSlots, ScreenSlotsContext } from '../context/screen-slots';
 import { currentChoices } from '../context/use-narration';
 import { ViewControlsContext } from '../context/view-controls';
 import { FEATURE_CONTROLS } from '../page/feature-controls';
@@ -48,6 +48,8 @@ export interface MountOptions {
   readonly isNarrated?: boolean;
   /** Enables animations. By default the browser prefers reduced motion. */
   readonly hasMotion?: boolean;
+  /** What a product adds to the screen. Default: nothing. */
+  readonly slots?: ScreenSlots;
 }
 
 const OVERLAYS = '[role=dialog], [role=menu], [role=tooltip], [data-sonner-toast]';
@@ -72,9 +74,7 @@ markFirstPaint();
 
 afterEach(async () => {
   toast.dismiss();
-  root?.unmount();
-  root = undefined;
-  leaveLesson();
+  unmount();
   const { runs, mainLab } = useRuns.getState(); // an Undo replaces the main lab
   await Promise.all([...runs, mainLab, ...labs.splice(0)].map((open) => open?.close()));
 
@@ -83,6 +83,11 @@ afterEach(async () => {
   await clearStorage();
   expect(renderErrors.splice(0), 'exceptions that reached an error boundary').toEqual([]);
 });
+
+export function unmount(): void {
+  root?.unmount();
+  root = undefined;
+}
 
 async function clearStorage(): Promise<void> {
   localStorage.clear();
@@ -115,7 +120,7 @@ export async function createLab(config: ConfigInput = {}, seed = 1): Promise<Obs
 /** Shows the component in place of the previous one, and returns its lab. */
 export async function mount(component: ReactNode, options: MountOptions = {}): Promise<ObservableLab> {
   const { lab = await createLab(), window: windowSize = [1366, 650], size, ui, isNarrated, hasMotion } = options;
-  root?.unmount();
+  unmount();
 
   const motion = { name: 'prefers-reduced-motion', value: hasMotion ? 'no-preference' : 'reduce' };
   await cdp().send('Emulation.setEmulatedMedia', { features: [motion] });
@@ -131,10 +136,12 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
   root = createRoot(container, { onCaughtError: (thrown) => void renderErrors.push(thrown) });
   flushSync(() =>
     root?.render(
-      <Providers>
-        {component}
-        {isNarrated && <Narration />}
-      </Providers>,
+      <ScreenSlotsContext value={options.slots ?? {}}>
+        <Providers>
+          {component}
+          {isNarrated && <Narration />}
+        </Providers>
+      </ScreenSlotsContext>,
     ),
   );
   await nextPaint();

@@ -1,13 +1,6 @@
 // Strip below the top bar that identifies the displayed run and shows replay progress.
 
 import { GitBranch, X } from 'lucide-react';
-import { RecordingStrip } from '#course/page/lesson-editor/recording-strip.tsx';
-import { type ActiveLesson, isLessonFinished } from '#course/page/session/active-lesson.ts';
-import { leaveLesson, returnToLesson } from '#course/page/session/commands.ts';
-import { lessonOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { useRecordingRun } from '#course/page/state/lesson-draft.ts';
-import { useAnnouncement } from '../announcer/announcer';
 import { navigate } from '../browser/address';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
@@ -33,7 +26,7 @@ import {
 import { useUiStore } from '../state/ui-store';
 import { ReplayProgress } from './replay-progress';
 
-const STRIP_CLASS =
+export const STRIP_CLASS =
   'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 small:gap-x-2 small:px-3 low:py-0.5 low:*:min-h-0!';
 
 /** CSS classes that, on phones, move a button to a second line below the run's name. */
@@ -42,66 +35,21 @@ const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
 /** Each choice in an exercise opens a run. A strip above the card would move the choices under the pointer. */
 const OVER_TOP_BAR = 'fixed inset-x-0 top-0 z-30 min-h-12';
 
-export function RunStrip() {
+/** `hidesName` is set if another strip says what the displayed run is. */
+export function RunStrip({ hidesName = false }: { readonly hidesName?: boolean }) {
   const shown = useRuns(shownRun);
-  const lesson = useSession(lessonOf);
-  const isPaused = useShows('paused-lesson');
-  const isTrial = useShows('experiment-note');
-  const isRecording = useRecordingRun((run) => run !== undefined && run === shown?.id);
   const isOpening = useShows('replay-progress');
   const hasCard = useShows('course-card');
   const hasTitle = useShows('run-title');
   return (
     <>
-      {lesson !== undefined && isPaused && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
-      {isRecording && <RecordingStrip className={STRIP_CLASS} />}
-      {shown !== undefined && hasTitle && !isRecording && <ShownRunStrip run={shown} />}
+      {shown !== undefined && hasTitle && !hidesName && <ShownRunStrip run={shown} />}
       {isOpening && (
         <section aria-label="Opening a run" className={`${STRIP_CLASS} ${hasCard ? OVER_TOP_BAR : ''}`}>
           <ReplayProgress />
         </section>
       )}
     </>
-  );
-}
-
-interface BackgroundLessonProps {
-  readonly lesson: ActiveLesson;
-  /** Whether the displayed run is an experiment branched from the lesson. */
-  readonly isTrial: boolean;
-}
-
-/** Shown while a lesson is open but another run is displayed. */
-function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
-  const { title, steps, here, beside } = lesson.story;
-  const suggestion = isTrial && isLessonFinished(lesson) ? lesson.story.try : undefined;
-  useAnnouncement(
-    isTrial
-      ? 'The laboratory is open, with a copy of the lesson’s cluster. To return, press “Back to the lesson”.'
-      : undefined,
-    'notice',
-  );
-
-  return (
-    <section aria-label="Your lesson" className={STRIP_CLASS}>
-      {suggestion === undefined ? (
-        <p className="min-w-0 flex-1 truncate">
-          <strong className="font-semibold">{title}</strong>{' '}
-          <span className="text-ink-2">
-            is paused at step {Math.min(lesson.step + 1, steps.length)} of {steps.length}.
-            {isTrial && ' This is a copy of its cluster at that step, so your actions do not affect the lesson.'}
-          </span>
-        </p>
-      ) : (
-        <p className="min-w-0 flex-1 max-sm:basis-full">
-          <strong className="font-semibold">Try it{beside.length > 0 && ` on “${here ?? title}”`}:</strong> {suggestion}
-        </p>
-      )}
-      <Button look="primary" onClick={returnToLesson}>
-        Back to the lesson
-      </Button>
-      <IconButton icon={X} label="Leave the lesson" onClick={leaveLesson} />
-    </section>
   );
 }
 

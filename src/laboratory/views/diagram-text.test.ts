@@ -1,6 +1,5 @@
 // What a screen reader gets in place of lines, arrows and positions.
 import { expect, it } from 'vitest';
-import { boxText } from '#course/problems/figure-text.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { ringSummary } from './network/scene/node-status';
 import { partitionSides } from './network/scene/partition-sides';
@@ -46,12 +45,4 @@ it('a version has the clock that is drawn, and names what it replaces as the pic
   expect(describeClock({ clock: second.clock }, ['n1', 'n2', 'n3'])).toBe('Vector clock n1:1 n2:1 n3:0.');
   expect(describeClock({ clock: second.context, dot: second.dot }, ['n1'])).toBe('Context n1:1, dot n2:1.');
   await lab.close();
-});
-
-it('a problem’s box names its children, and its hashes only when it is open', () => {
-  const boxes = Array.from({ length: 15 }, (_, i) => ({ name: `${i + 1}`, hashes: ['aaaa', 'bbbb'] as const }));
-  const tree = { kind: 'tree', showsAllHashes: false, boxes } as const;
-
-  expect(boxText(tree, 5, false)).toBe('Box 6, with children 12 and 13');
-  expect(boxText(tree, 11, true)).toBe('Box 12, a bucket: A has aaaa, B has bbbb');
 });

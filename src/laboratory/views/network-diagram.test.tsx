@@ -1,5 +1,6 @@
 // @module-tag long
 // The network with friendly and ugly data, at the sizes that it has on the page.
+
 import { range, sum } from 'd3';
 import { useState } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -15,7 +16,8 @@ import { formOf } from '../state/clients';
 import { useUiStore } from '../state/ui-store';
 import { clientProblems, isPluggedInto } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
-import { mountLaboratory, mountLesson } from '../testing/mount-page';
+import { mountLaboratory } from '../testing/mount-page';
+import { labWithSuspectedNode } from '../testing/suspected-node';
 import { MovableTokenContext } from './network/scene/movable-token';
 import { NetworkDiagram } from './network-diagram';
 import { boxesOverlap } from './picture/geometry/label-placement';
@@ -314,49 +316,12 @@ it('a node that was removed while down keeps its card, because it can still be s
   expect(textOf('[data-card=n2]')).toContain('removed');
 });
 
-it.each([false, true])('arrows and dots show a suspicion only in a lesson (lesson: %s)', async (isLesson) => {
-  const lab = await createLab();
-  await lab.pauseNode('n2');
-  const confirmations = (of: ObservableLab) => {
-    const beliefs = [...of.view('membership').values()].flatMap((row) => row.get(nodeId('n2')) ?? []);
-    return Math.max(0, ...beliefs.map(({ status, confirmers }) => (status === 'suspected' ? confirmers.length : 0)));
-  };
-  while (lab.now() < 15e6 && confirmations(lab) === 0) await lab.runFor(5);
-  expect(confirmations(lab)).toBeGreaterThan(0);
+it('no arrows or dots show a suspicion in the laboratory', async () => {
+  const { lab } = await labWithSuspectedNode();
+  await show(lab);
 
-  const steps = [{ do: [{ pauseNode: 'n2' }, { runFor: lab.now() / 1000 }], say: 'Wait.' }, { say: 'Look.' }];
-  const lesson = {
-    format: 'ringside-lesson',
-    version: 8,
-    name: 's',
-    title: 'S',
-    about: 'S.',
-    part: 'Tests',
-    minutes: 1,
-  };
-  await (isLesson ? mountLesson(JSON.stringify({ ...lesson, seed: 1, steps }), 1) : show(lab));
-
-  await expect.poll(() => all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(isLesson ? confirmations(lab) : 0);
-  expect(all('[data-doubt]').length > 0).toBe(isLesson);
-});
-
-it('the demo’s hint holder has one outline, which covers its border', async () => {
-  await mountLesson('demo', 3);
-  await button(/^Skip$/).click();
-  await expect.poll(() => all('[data-card=n2] [data-hints]')).toHaveLength(1);
-
-  const outlines = all('[data-card=n2], [data-card=n2] *').map((each) => getComputedStyle(each));
-  expect(outlines.filter(({ outlineStyle }) => outlineStyle !== 'none').map((style) => style.outlineOffset)).toEqual([
-    '-2px',
-  ]);
-});
-
-it('the demo’s cards name the versions as its figure does', async () => {
-  await mountLesson('demo', 5);
-  await button(/^Skip$/).click();
-
-  await expect.poll(() => textOf('[data-figure=versions]')).toMatch(/D2.*D3/);
-  await expect.poll(() => textOf('[data-nodes]')).toMatch(/D2.*D3|D3.*D2/);
+  await expect.poll(() => all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(0);
+  expect(all('[data-doubt]')).toEqual([]);
 });
 
 describe('among 16 nodes', () => {

@@ -6,7 +6,7 @@ import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { elementsToSvg, pictureParts } from '../image-export/element-to-svg';
 import { useUiStore } from '../state/ui-store';
 import { createLab, narration, playUntil, screenshot, textProblems } from '../testing/mount';
-import { mountLaboratory, mountLesson } from '../testing/mount-page';
+import { mountLaboratory } from '../testing/mount-page';
 
 const SEAT = 'seat:14C';
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
@@ -129,34 +129,4 @@ it.each([
     await expect.poll(() => all(`[data-figure=${row.dataset.mechanism}] figure:not([aria-busy])`)).toHaveLength(1);
     expect(textProblems()).toEqual([]);
   }
-});
-
-it.each([
-  [{}, ['ring'], 3],
-  [{ hide: ['preference-list'] }, ['ring'], 0],
-  [{ hide: ['ranges'] }, [], 0],
-  [{ highlight: ['graph'] }, ['versions'], 0],
-  [{ highlight: ['heartbeat'], hide: ['gossip', 'ranges'] }, [], 0],
-])('a lesson’s step with %j opens %j, whatever its captions say', async (show, open, ranks) => {
-  const writes = ['phone', 'laptop'].map((client) => ({ put: ['cart', client], client }));
-  const steps = [{ do: writes, say: 'Two writes.' }, { say: 'Look.', show: { key: 'cart', ...show } }, { say: 'End.' }];
-  await mountLesson(
-    JSON.stringify({
-      format: 'ringside-lesson',
-      version: 8,
-      name: 'figures',
-      title: 'Figures',
-      about: 'Figures.',
-      part: 'Tests',
-      minutes: 1,
-      steps,
-    }),
-    1,
-  );
-  await expect.element(page.getByRole('region', { name: 'Lesson', exact: true })).toMatchTextContent('Look.');
-
-  await expect.poll(figures).toEqual(open);
-  await expect.poll(() => all('[data-rank]')).toHaveLength(ranks);
-  expect(all('[aria-label*="The walk from"]')).toHaveLength(Math.sign(ranks));
-  expect(all('[data-mechanism]')).toEqual([]);
 });

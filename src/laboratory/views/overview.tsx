@@ -63,9 +63,7 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const hasLargeRing = useHasLargeRing();
 
   const isLesson = useScreen(({ guide }) => guide !== undefined);
-  const isHighlighted = useScreen(
-    ({ guide }) => guide?.needsFigure === true,
-  );
+  const isHighlighted = useScreen(({ guide }) => guide?.needsFigure === true);
   const mayKeep = useShows('user-text') && !isLesson;
   const kept = useNarration(({ keptFigure }) => (mayKeep ? keptFigure : undefined));
   const followed = useFollowedFigure();

@@ -64,7 +64,7 @@ export function WhyView({ question }: { readonly question: Question }) {
         headline={answer?.outcome ?? 'The trace no longer has the beginning of this request'}
         controls={
           <>
-            {found?.restored && canDebug && (
+            {found?.restored && canDebug && debugVersions && (
               <Button onClick={() => debugVersions(lab, found.key, mergedIds)}>Debug this conflict</Button>
             )}
             <Button onClick={() => choose({ question: undefined })}>Close</Button>

@@ -4,14 +4,13 @@
 import { EllipsisVertical, Eye, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { STAGE_NAMES, STAGES } from '#base/view-names.ts';
-import { CourseCard } from '#course/page/layout/course-card.tsx';
-import { LessonLayout } from '#course/page/layout/lesson-layout.tsx';
-import { chapterOf } from '#course/page/lessons/chapter-progress.tsx';
+import { EmbeddedLesson, EmbeddedLessonBar } from '#course/page/layout/embedded-lesson.tsx';
 import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { Menu } from '#laboratory/components/menu.tsx';
 import { ClusterActionMenuItem, MenuItem } from '#laboratory/components/menu-item.tsx';
 import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
+import { useScreenSlots } from '#laboratory/context/screen-slots.ts';
 import { useNarration } from '#laboratory/context/use-narration.ts';
 import { trackFocus } from '#laboratory/keyboard/focus.ts';
 import { useShortcuts } from '#laboratory/keyboard/use-shortcuts.ts';
@@ -21,7 +20,6 @@ import { useTakeOverTitle } from '#laboratory/playback/rerun-playback.ts';
 import { useHeldClock } from '#laboratory/playback/store.ts';
 import { HistoryBanner } from '#laboratory/player/history-banner.tsx';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
-import { SettingsChip } from '#laboratory/settings/settings-chip.tsx';
 import { SideColumn } from '#laboratory/side-column/side-column.tsx';
 import { shownRun, useRuns } from '#laboratory/state/runs.ts';
 import { openDialog, type PhoneTab, showTab, useUiStore } from '#laboratory/state/ui-store.ts';
@@ -41,25 +39,17 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   useEffect(trackFocus, []);
   useHeldClock(useLab(), 'hidden-embed', !useIsVisible());
 
-  const lesson = useScreen(({ guide }) => guide);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
 
   return (
     <div className="embed">
       <AccessibleNodeList />
       <StatusBanner />
       <main className="flex min-h-0 flex-1 flex-col" tabIndex={-1}>
-        {lesson === undefined ? (
-          <EmbeddedRun link={link} />
-        ) : (
-          <LessonLayout lesson={lesson} captionClass="embed-caption" />
-        )}
+        {!isGuided && <EmbeddedRun link={link} />}
+        {isGuided && <EmbeddedLesson />}
       </main>
-      {lesson !== undefined && (
-        <footer className="embed-bar">
-          {chapterOf(lesson) === undefined && <SettingsChip /> /* a chapter introduces the settings one at a time */}
-          {link}
-        </footer>
-      )}
+      {isGuided && <EmbeddedLessonBar link={link} />}
       <EmbedDialogs />
       <StoryAnnouncer />
     </div>
@@ -68,6 +58,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
 
 function EmbeddedRun({ link }: { readonly link: ReactNode }) {
   const run = useRuns(shownRun);
+  const { Card } = useScreenSlots();
   const inCourse = useShows('course-card');
   const isWide = useSyncExternalStore(onResize, () => window.innerWidth >= MIN_SPLIT_WIDTH_PX);
   const isSplit = useUiStore(({ stage }) => isWide && (stage === 'ring' || inCourse));
@@ -91,7 +82,7 @@ function EmbeddedRun({ link }: { readonly link: ReactNode }) {
 
   return (
     <>
-      {inCourse ? <CourseCard className="embed-caption" /> : run && <RunCaption run={run} hasPanel={hasPanel} />}
+      {inCourse && Card ? <Card className="embed-caption" /> : run && <RunCaption run={run} hasPanel={hasPanel} />}
       <NarratedStage controls={controls}>
         {(isSplit || !hasPanel) && <StagePanel />}
         {hasPanel && (

@@ -7,9 +7,8 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
-import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
-import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { ScreenProviders } from '../screen-providers';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
 import { trackVisibility } from './visibility';
@@ -29,9 +28,9 @@ export function mountEmbed(root: HTMLElement): void {
     <>
       <style>{styles}</style>
       <ErrorBoundary name="Ringside" look="page">
-        <ViewControlsContext value={FEATURE_CONTROLS}>
+        <ScreenProviders>
           <EmbedApp hash={currentHash()} />
-        </ViewControlsContext>
+        </ScreenProviders>
       </ErrorBoundary>
     </>,
   );

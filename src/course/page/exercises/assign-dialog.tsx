@@ -6,12 +6,12 @@ import { pageUrl } from '#laboratory/browser/address.ts';
 import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { CheckboxGroup, Select } from '#laboratory/components/fields.tsx';
 import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
 import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
 import { BUILDER_ROUTE } from '#laboratory/state/routes.ts';
 import { EXERCISES } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
-import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { HIDEABLE, type Hidden, parseTaskLink, requireTask, settingsOf, type Task, taskLink } from '../../grading/task';
 
 const QUORUM = ['n', 'r', 'w'] as const;

@@ -1,6 +1,5 @@
 // The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
 
-import { chapterOf } from '../session/active-lesson';
 import { navigate } from '#laboratory/browser/address.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { Logo } from '#laboratory/components/logo.tsx';
@@ -11,6 +10,7 @@ import { openDialog } from '#laboratory/state/ui-store.ts';
 import { AppearanceMenu } from '#laboratory/top-bar/appearance-menu.tsx';
 import { CHAPTERS } from '../../content/lessons/chapters';
 import { ChapterProgress } from '../lessons/chapter-progress';
+import { chapterOf } from '../session/active-lesson';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 

@@ -4,11 +4,11 @@
 import { expect, it } from 'vitest';
 import { announce } from '#laboratory/announcer/announcer.ts';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
-import { mountLesson } from '#laboratory/testing/mount-page.tsx';
 import { drawnText, spokenText } from '#laboratory/testing/page-texts.ts';
 import manual from '../../../../docs/lessons.md?raw';
 import { shownLesson } from '../session/commands';
 import { useSession } from '../session/store';
+import { mountLesson } from '../testing/mount-course';
 import { PART_SCENES, type PartScene } from './testing/hidden-part-scenes';
 import { listen, skipAnimation } from './testing/walk';
 

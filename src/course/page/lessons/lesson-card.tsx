@@ -18,6 +18,7 @@ import type { PreparedLesson } from '../../lessons/narration-client';
 import { StudentName } from '../items/student-name';
 import {
   type ActiveLesson,
+  chapterOf,
   displayedStep,
   isBuiltInLesson,
   isLessonFinished,
@@ -29,7 +30,6 @@ import { enrolmentsWithLesson } from '../state/course-progress';
 import { useEnrolment } from '../state/enrolments';
 import { isDraftOfThisBrowser } from '../state/lesson-draft';
 import { announceLaboratory } from './arrival-from-lesson';
-import { chapterOf } from '../session/active-lesson';
 import { LessonEnd } from './lesson-end';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';

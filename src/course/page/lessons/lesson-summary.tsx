@@ -10,10 +10,10 @@ import { experimentRoute } from '#laboratory/state/routes.ts';
 import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { CHAPTERS, type Chapter } from '../../content/lessons/chapters';
 import type { ActiveLesson } from '../session/active-lesson';
+import { chapterOf } from '../session/active-lesson';
 import { branchFromLesson } from '../session/commands';
 import { useProgress } from '../state/course-progress';
 import { ChapterExtras } from './chapter-extras';
-import { chapterOf } from '../session/active-lesson';
 import { ClosingNotes } from './closing-notes';
 import { Review } from './review';
 

@@ -6,7 +6,6 @@ import { cdp, page } from 'vitest/browser';
 import { currentHash } from '#laboratory/browser/address.ts';
 import { COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { screenshot, textProblems } from '#laboratory/testing/mount.tsx';
-import { mountLaboratory } from '#laboratory/testing/mount-page.tsx';
 import {
   findClippedTexts,
   findEscapedTexts,
@@ -20,6 +19,7 @@ import type { Move } from '../../lessons/task-schema';
 import { answerKey, markAnswers } from '../../problems/marking';
 import { continueLesson, selectAnswer, setAttempt, shownLesson } from '../session/commands';
 import { makeMove } from '../session/lesson-attempt';
+import { mountWithCourse } from '../testing/mount-course';
 import { startBuiltInLesson } from './lesson-catalogue';
 import { isInView, resize, skipAnimation } from './testing/walk';
 
@@ -38,7 +38,7 @@ const all = (selector: string) => [...document.querySelectorAll(selector)].filte
 async function mountOnPhone(): Promise<void> {
   await cdp().send('Emulation.setTouchEmulationEnabled', { enabled: true });
   onTestFinished(async () => void (await cdp().send('Emulation.setTouchEmulationEnabled', { enabled: false })));
-  await mountLaboratory({ window: SIDEWAYS });
+  await mountWithCourse({ window: SIDEWAYS });
   expect(matchMedia('(pointer: coarse)').matches).toBe(true);
 }
 

@@ -1,7 +1,5 @@
 // The end of a step: the button that submits or goes on, and after it the help.
 
-import { isPresentation } from '../session/session';
-import { mustAnswer } from '../session/active-lesson';
 import { Presentation } from 'lucide-react';
 import { type ComponentProps, type Ref, useCallback, useEffect, useRef, useState } from 'react';
 import { IS_EMBED, mayFocusOnArrival } from '#laboratory/browser/embedding.ts';
@@ -9,10 +7,10 @@ import { lazyComponent } from '#laboratory/browser/lazy-component.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useActions } from '#laboratory/context/lab-context.tsx';
-import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
+import { useShows } from '#laboratory/screen/use-screen.ts';
 import { DEMO_ROUTE } from '#laboratory/state/routes.ts';
 import type { NarratedQuestion, NarratedStep } from '../../lessons/narrate-lesson';
-import { type ActiveLesson, hasOpenTask } from '../session/active-lesson';
+import { type ActiveLesson, hasOpenTask, mustAnswer } from '../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,
@@ -22,6 +20,7 @@ import {
   toggleSlowPlayback,
 } from '../session/commands';
 import { currentAttempt, startOver } from '../session/lesson-attempt';
+import { isPresentation } from '../session/session';
 import { useSession } from '../session/store';
 import { AutoplaySwitch } from './autoplay-switch';
 import { LessonFooter } from './lesson-footer';

@@ -1,15 +1,15 @@
 // Holds the page's session, and feeds it inputs from the user, the runs and the playhead. The laboratory gets
 // its guidance from here.
 
-import { useTeaching } from '../state/teaching';
-import { guidanceOf } from './session-guidance';
-import { setGuidance } from '#laboratory/guidance/guidance.ts';
 import { create } from 'zustand';
+import { setGuidance } from '#laboratory/guidance/guidance.ts';
 import { MAIN_RUN, onRouteChange, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { useTeaching } from '../state/teaching';
 import { perform } from './effects';
 import type { Input } from './messages';
 import { INITIAL_SESSION, type Session } from './session';
+import { guidanceOf } from './session-guidance';
 import { step } from './step';
 
 export const useSession = create<Session>()(() => INITIAL_SESSION);

@@ -1,5 +1,7 @@
 // Keeps the draft lesson in step with an Undo or a Redo in a run whose actions it has recorded.
+
 import { LabError } from '#base/lab-error.ts';
+import type { UndoFollower } from '#laboratory/actions/undo-choice.ts';
 import { withChunkRetry } from '#laboratory/browser/chunk-retry.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { isEqual } from '#laboratory/state/work-document.ts';
@@ -12,6 +14,8 @@ type StoredDraft = typeof storedLessonDraft.value;
 const FOLLOWED = 'Your draft lesson no longer has this action.';
 const NOT_FOUND = 'Your draft lesson has no step with exactly this action.';
 
+export const DRAFT_FOLLOWER: UndoFollower = { planUndo: planDraftUndo, onRedo: redoInDraft };
+
 /** The drafts around an Undo, by the state to which its Redo returns. */
 const undoneDrafts = new WeakMap<LabState, { readonly before: StoredDraft; readonly after: StoredDraft }>();
 
@@ -20,7 +24,7 @@ const undoneDrafts = new WeakMap<LabState, { readonly before: StoredDraft; reado
  * lesson's own cluster, which must stay as the lesson leaves it, rejects with LabError `not-allowed` if the draft cannot
  * follow.
  */
-export async function planDraftUndo(present: LabState, { from, to }: CommandRange) {
+async function planDraftUndo(present: LabState, { from, to }: CommandRange) {
   if ((await storedLessonDraft.refresh()).lesson === undefined) return undefined;
 
   const [{ draftSchema }, { withoutUndoneActions }] = await withChunkRetry(() =>
@@ -47,7 +51,7 @@ export async function planDraftUndo(present: LabState, { from, to }: CommandRang
 }
 
 /** If the draft has changed since the Undo, it stays, and the editor appends the action like a new one. */
-export function redoInDraft(state: LabState): void {
+function redoInDraft(state: LabState): void {
   const { before, after } = undoneDrafts.get(state) ?? {};
   if (before !== undefined && isEqual(storedLessonDraft.value.lesson, after?.lesson)) storedLessonDraft.set(before);
 }

@@ -46,7 +46,7 @@ export function GossipNetwork({ state, subject, round, hasVerdict, hasAllBars, r
   const actor = (isRoundNarrated ? undefined : beat?.nodes[0]) ?? round?.sender;
 
   // While a learner cuts links, the cards keep their places, and every link has room for its button.
-  const isCutting = useScreen(({ guide }) => guide?.isCutting  );
+  const isCutting = useScreen(({ guide }) => guide?.isCutting);
   const groups = useStableValue({ nodes, sides: isCutting ? [] : sidesOf(nodes, view) });
   const cut = useStableValue([...view.links.cut.keys()]); // the live view's map changes in place
   const layOut = useCallback((within: Size) => layOutGossip(groups.nodes, groups.sides, within), [groups]);

@@ -1,12 +1,12 @@
 // A grid with one cell for each node, between its legend and the actions on the selected nodes.
 
-import { useScreen } from '../../screen/use-screen';
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useScreen } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, drawAndRecord, pointerPosition } from '../common/canvas';
 import { useTheme } from '../common/use-theme';

@@ -1,5 +1,6 @@
 // @module-tag long
 // The figures of the Overview.
+
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { assert } from '#base/assert.ts';
@@ -12,12 +13,13 @@ import { ResolveDialog } from '../../resolve/resolve-dialog';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
-import { mountLaboratory, mountLesson } from '../../testing/mount-page';
+import { mountLaboratory } from '../../testing/mount-page';
+import { pointAtRing } from '../../testing/ring-pointer';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
 import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
-import { angleOf, pointAtAngle, TURN } from '../picture/geometry/ring-geometry';
+import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 import { RingRow } from '../ring/ring-row';
 import { placeOfToken, walkOf } from '../ring/walk/walk';
 import { WalkFigure } from '../ring/walk-figure';
@@ -164,20 +166,6 @@ describe('the ring', () => {
     expect(texts('[data-note=n2]')).toEqual(['fallback']);
   });
 
-  it('marks every node on the walk that the coordinator cannot reach', async () => {
-    await mountLesson('demo', 3);
-    await expect.poll(() => texts('[data-note]').filter((text) => text === 'cut off')).toHaveLength(3);
-    for (const node of ['n3', 'n4', 'n5']) expect(texts(`[data-note=${node}]`)).toContain('cut off');
-  });
-
-  /** Points at the ring where it has this angle. */
-  async function pointAt(degrees: number): Promise<void> {
-    const svg = one('svg[data-selected-key]');
-    const [frame, ring] = [svg, one('svg[data-selected-key] > circle')].map((each) => each.getBoundingClientRect());
-    assert(frame !== undefined && ring !== undefined, 'both are drawn');
-    const centre = { x: ring.x - frame.x + ring.width / 2, y: ring.y - frame.y + ring.height / 2 };
-    await userEvent.hover(svg, { position: pointAtAngle(centre, ring.width / 2, (degrees * TURN) / 360) });
-  }
   const litCards = () => all('[data-probed=true]').map((card) => card.getAttribute('data-node'));
 
   it('shows the walk from the pointer or the arrow keys, lights up its cards, and changes nothing', async () => {
@@ -189,7 +177,7 @@ describe('the ring', () => {
     const own = preferenceListOf(lab.config, CART.selectedKey);
     await expect.poll(() => texts('[data-rank]')).toEqual(own);
 
-    await pointAt(215);
+    await pointAtRing(215);
     await expect.poll(() => texts('[data-rank]')).toEqual(['n5', 'n4', 'n1']);
     expect(litCards()).toEqual(['n1', 'n4', 'n5']);
     expect(one('[data-card=n5]').textContent).toContain('1st for this place');
@@ -207,15 +195,6 @@ describe('the ring', () => {
     await userEvent.tab();
     await expect.poll(litCards).toEqual([]);
     expect([useUiStore.getState().selectedKey, lab.commandLog().length]).toEqual([CART.selectedKey, commands]);
-  });
-
-  it('shows no walk from the pointer in a lesson', async () => {
-    await mountLesson('demo', 0);
-    await expect.poll(() => all('[data-bead]')).toHaveLength(20);
-    await pointAt(215);
-    await userEvent.hover(one('[data-bead=n5]'));
-    await expect.poll(() => all('[data-tokens-of=n5]')).toHaveLength(1);
-    expect(all('[data-probed], [data-probe]')).toEqual([]);
   });
 
   it('names the keys on the enlarged ring, where a click chooses one and a drag cuts nothing', async () => {
@@ -236,16 +215,6 @@ describe('the ring', () => {
 
     await userEvent.dragAndDrop(one('[data-bead=n1]'), one('[data-card=n3]'));
     expect([lab.view('links').cut.size, getSelection()?.toString()]).toEqual([0, '']);
-  });
-
-  it('counts the tokens in the middle of a ring without a key', async () => {
-    await mountLesson('adding-and-removing-nodes', 1);
-    await expect.poll(() => texts('[data-figure=ring] svg text')).toContain('64 virtual nodes');
-  });
-
-  it('names all 20 tokens of the demo on a laptop', async () => {
-    await mountLesson('demo', 0);
-    await expect.poll(() => texts('[data-bead] text')).toHaveLength(20);
   });
 
   it('draws no walk while the replicas are secret', async () => {

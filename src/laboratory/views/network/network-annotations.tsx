@@ -1,9 +1,9 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { useContext } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
+import { useGuidance } from '../../guidance/guidance';
 import { useScreen, useShows } from '../../screen/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
 import { useUiStore } from '../../state/ui-store';

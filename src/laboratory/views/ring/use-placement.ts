@@ -56,9 +56,7 @@ export function usePlacement(): PlacementModel {
   const ring = useMemo(() => ringOf(config, changes), [config, changes]);
 
   // In a question or a task about a key that is not stored yet, its replicas may be the answer.
-  const isAsked = useScreen(
-    ({ guide }) => guide?.hidesNewReplicas === true,
-  );
+  const isAsked = useScreen(({ guide }) => guide?.hidesNewReplicas === true);
   const isSecret = hidden.includes('preference-list') || (isAsked && !view.versions.has(key ?? ''));
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');
   const fallbacks = useStableValue(hasFallbacks ? fallbacksOf(view, key, followed) : []);

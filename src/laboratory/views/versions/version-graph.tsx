@@ -1,6 +1,5 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
-import { useScreen } from '../../screen/use-screen';
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { countOf } from '#base/text/count-of.ts';
@@ -11,6 +10,7 @@ import { type Values, valueLabel } from '#simulator/trace/text/value-label.ts';
 import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
+import { useScreen } from '../../screen/use-screen';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';

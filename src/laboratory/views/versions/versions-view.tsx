@@ -103,7 +103,7 @@ function DebugButton({ name, ids }: { readonly name: string; readonly ids: reado
   const isShown = useShows('debug-button');
   const lab = useLab();
   const { debugVersions } = useViewControls();
-  if (!isShown) return null;
+  if (!isShown || debugVersions === undefined) return null;
 
   return (
     <Button

@@ -1,8 +1,9 @@
 // Menu items for the actions on one node.
-import type { Action } from '#laboratory/guidance/parts.ts';
+
 import type { NodeId } from '#base/ids.ts';
 import { ClusterActionMenuItem, MenuItem } from '#laboratory/components/menu-item.tsx';
 import { useActions, useView } from '#laboratory/context/lab-context.tsx';
+import type { Action } from '#laboratory/guidance/parts.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { powerVerb } from '#laboratory/selectors/node-conditions.ts';
 import { type Dialog, openDialog, useUiStore } from '#laboratory/state/ui-store.ts';

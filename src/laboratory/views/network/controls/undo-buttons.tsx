@@ -1,11 +1,12 @@
 // Undo, and Redo while there is something to bring back.
-import { useGuidance } from '#laboratory/guidance/guidance.ts';
+
 import { Redo2, Undo2 } from 'lucide-react';
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
 import { chooseUndo, queuedActionText, redoLabel } from '#laboratory/actions/undo-choice.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useCanAct, usePage } from '#laboratory/context/page-context.tsx';
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { usePlayback } from '#laboratory/playback/store.ts';
 import { useUndoState } from '#laboratory/state/action-history.ts';
 

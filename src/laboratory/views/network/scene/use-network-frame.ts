@@ -1,12 +1,12 @@
 // The part of the picture that changes only with membership, partitions or the container's size.
 
-import type { Guide } from '#laboratory/guidance/guidance.ts';
 import { useContext, useMemo } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { Size } from '#laboratory/browser/use-size.ts';
 import { useLab } from '#laboratory/context/lab-context.tsx';
 import { colourIndexOf, useNodes } from '#laboratory/context/nodes.ts';
+import type { Guide } from '#laboratory/guidance/guidance.ts';
 import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { datacenterNames } from '#laboratory/selectors/datacenters.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';

@@ -1,9 +1,9 @@
 // What the picture is about at this moment: the selected key, the followed request and the beat.
 
-import type { Guide } from '#laboratory/guidance/guidance.ts';
 import { useContext } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { useLab } from '#laboratory/context/lab-context.tsx';
+import type { Guide } from '#laboratory/guidance/guidance.ts';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
