@@ -3,6 +3,7 @@
 
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
 import type { ActionSlots } from '../actions/actions';
+import type { Task } from '../guidance/guidance';
 
 export interface ShareDialogSlotProps {
   /** The laboratory's own dialog, which shares the run. */
@@ -26,7 +27,7 @@ export interface ScreenSlots extends ActionSlots {
   /** The buttons for a task's actions, in a small window. */
   readonly FaultControls?: ComponentType;
   /** Replaces the Overview in a task that has `diskSizes`. */
-  readonly DiskShares?: ComponentType<{ readonly sizes: Readonly<Record<string, number>> }>;
+  readonly DiskShares?: ComponentType<{ readonly sizes: Task['diskSizes'] }>;
   /** Replaces the Share dialog during a tour. */
   readonly ShareDialog?: ComponentType<ShareDialogSlotProps>;
   /** Returns the handler of a plain key, or undefined to leave the key to the laboratory. */

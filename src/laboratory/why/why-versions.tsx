@@ -5,7 +5,7 @@ import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
 import type { Answer } from '#simulator/trace/why/answer.ts';
 import { lazyComponent } from '../browser/lazy-component';
 import { useLab } from '../context/lab-context';
-import { NO_PARTS } from '../screen/screen';
+import { NO_PARTS } from '../guidance/parts';
 import { shownKeyOf } from '../views/versions/shown-key';
 import { type FollowedKey, versionsModel } from '../views/versions/versions-model';
 

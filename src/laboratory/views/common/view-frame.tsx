@@ -8,7 +8,7 @@ import { Button } from '../../components/button';
 import { PinnedEnd } from '../../components/pinned-end';
 import { useCanAct } from '../../context/page-context';
 import type { DiagramPart } from '../../guidance/parts';
-import { NO_PARTS } from '../../screen/screen';
+import { NO_PARTS } from '../../guidance/parts';
 import { MainDiagram, useHiddenParts, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 
