@@ -1,6 +1,6 @@
 // What the views single out in the course: the node and the key that each step's text names.
 import { expect, it } from 'vitest';
-import { type LabTime, type NodeId } from '#base/ids.ts';
+import type { LabTime, NodeId } from '#base/ids.ts';
 import { nodesInView } from '#laboratory/context/nodes.ts';
 import { currentChoices } from '#laboratory/context/use-narration.ts';
 import { narrated } from '#laboratory/playback/narrated.ts';
