@@ -7,12 +7,12 @@ import { lessonProblem } from '#course/lessons/lesson-problem.ts';
 import { answerKey } from '#course/problems/marking.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { controlsInLiveRegions } from '../support/announcements';
+import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './chapter-steps';
 import { expectVisibleFocus, keyboard, pointer } from '../support/input-devices';
 import { watchCanvases } from '../support/readable';
 import { HAS_ALL_LESSONS } from '../support/samples';
 import { expect, test } from '../support/test';
 import { expectReadable, WINDOW_SIZES } from '../support/window-sizes';
-import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './chapter-steps';
 
 test.use({ simulated: true });
 

@@ -174,21 +174,21 @@ test('an exercise has the steppers only if it allows other quorums', { tag: '@ni
   await expect(button(page, 'Raise R')).toBeHidden();
 });
 
-test('in an exercise, Undo takes back a command, which then no longer counts, and stops at the start', async ({
-  page,
-}) => {
-  await page.goto('/#exercise=two-truths');
-  await expect(card(page)).toContainText('0 commands');
-  await inPage(page, (lab) => lab.pause());
-  await button(page, 'Isolate n1').dispatchEvent('click');
-  await expect(card(page)).toContainText('1 command ·');
+  test('in an exercise, Undo takes back a command, which then no longer counts, and stops at the start', async ({
+    page,
+  }) => {
+    await page.goto('/#exercise=two-truths');
+    await expect(card(page)).toContainText('0 commands');
+    await inPage(page, (lab) => lab.pause());
+    await button(page, 'Isolate n1').dispatchEvent('click');
+    await expect(card(page)).toContainText('1 command ·');
 
-  await button(page, 'Undo isolate n1').click();
-  await expect(toast(page).filter({ hasText: 'Undone: isolate n1' })).toBeVisible();
-  await expect(card(page)).toContainText('0 commands');
-  await expect(button(page, 'Undo')).toHaveAttribute('title', /start of the exercise/);
-  expect(await inPage(page, (lab) => lab.wipe('n1').catch(({ code }) => code))).toBe('not-allowed');
+    await button(page, 'Undo isolate n1').click();
+    await expect(toast(page).filter({ hasText: 'Undone: isolate n1' })).toBeVisible();
+    await expect(card(page)).toContainText('0 commands');
+    await expect(button(page, 'Undo')).toHaveAttribute('title', /start of the exercise/);
+    expect(await inPage(page, (lab) => lab.wipe('n1').catch(({ code }) => code))).toBe('not-allowed');
 
-  await button(page, 'Isolate n2').dispatchEvent('click');
-  await expect(card(page)).toContainText('1 command ·');
-});
+    await button(page, 'Isolate n2').dispatchEvent('click');
+    await expect(card(page)).toContainText('1 command ·');
+  });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
+import { button, solveStep } from './chapter-steps';
 import { pointer } from '../support/input-devices';
 import {
   client,
@@ -22,7 +23,6 @@ import { runsButton } from '../support/runs';
 import { storedWork } from '../support/stored-work';
 import { expect, test } from '../support/test';
 import { expectReadable, WINDOW_SIZES } from '../support/window-sizes';
-import { button, solveStep } from './chapter-steps';
 
 test.use({ simulated: true });
 

@@ -8,14 +8,7 @@ import { CLASS_FROM_SOURCE, startClassProcess } from '#course/classroom/testing/
 import { replay } from '#simulator/lab/node-lab.ts';
 import { decodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { pageLaunchOptions } from '../../scripts/browsers/find-browser.mjs';
-import {
-  addItem,
-  classBar,
-  clickButton,
-  joinClass,
-  startTeaching,
-  waitForText,
-} from '../../scripts/browsers/live-class';
+import { addItem, classBar, clickButton, joinClass, startTeaching, waitForText } from '../../scripts/browsers/live-class';
 import { seriousViolations } from '../support/accessibility';
 import { dropFile } from '../support/drop-file';
 import { inPage, liveNodes } from '../support/lab-page';

@@ -2,7 +2,6 @@
 // no typed text is lost silently, and no points pass to another person unflagged. `STUDENT_SEEDS=20` runs more orders.
 import { randomStream } from '#base/random.ts';
 import { consecutiveSeeds } from '../support/samples';
-import { expect, test } from '../support/test';
 import {
   button,
   type Computer,
@@ -23,6 +22,7 @@ import {
   type Tab,
   TYPED_KINDS,
 } from './shared-computer';
+import { expect, test } from '../support/test';
 
 test.use({ simulated: true, ownPage: true });
 

@@ -8,8 +8,8 @@ import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import type { SettingsInput } from '#store/protocol/settings.ts';
 import { inPage, openQuiet } from '../support/lab-page';
-import { expect, test } from '../support/test';
 import { CONFLICT, MERGE_SOURCES } from './merge-sources';
+import { expect, test } from '../support/test';
 
 const SOURCES = Object.entries(MERGE_SOURCES);
 

@@ -1,5 +1,5 @@
-import { button, card } from '../course/chapter-steps';
 import { wcagViolations } from '../support/accessibility';
+import { button, card } from '../course/chapter-steps';
 import { client, inPage, openQuiet } from '../support/lab-page';
 import { expect, test } from '../support/test';
 

@@ -34,22 +34,13 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
       [rule],
     ] as const;
   }),
-  ...[
-    'base',
-    'store/storage',
-    ...['cluster', 'trace', 'checks', 'lab', 'analysis', 'interop'].map((layer) => `simulator/${layer}`),
-    'debugger/conflicts',
-    'course',
-  ].map((folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const),
-  ...[
-    'src/simulator/cluster/wall-clock.ts',
-    'src/store/storage/indexeddb/open.ts',
-    'src/laboratory/frame.ts',
-    'src/course/page/frame.ts',
-  ].map((path) => [`${path} may use them`, path, both, []] as const),
-  ...['laboratory', 'debugger/page', 'course/page', 'app/page'].map(
-    (folder) => [`src/${folder} may not use the address`, `src/${folder}/link.ts`, address, [GLOBALS]] as const,
+  ...['base', 'store/storage', ...['cluster', 'trace', 'checks', 'lab', 'analysis', 'interop'].map((layer) => `simulator/${layer}`), 'debugger/conflicts', 'course'].map(
+    (folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
   ),
+  ...['src/simulator/cluster/wall-clock.ts', 'src/store/storage/indexeddb/open.ts', 'src/laboratory/frame.ts', 'src/course/page/frame.ts'].map(
+    (path) => [`${path} may use them`, path, both, []] as const,
+  ),
+  ...['laboratory', 'debugger/page', 'course/page', 'app/page'].map((folder) => [`src/${folder} may not use the address`, `src/${folder}/link.ts`, address, [GLOBALS]] as const),
   [
     'nor reach it through window',
     'src/laboratory/back.ts',

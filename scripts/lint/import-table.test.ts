@@ -1,10 +1,11 @@
-// Tests the import rules with one project that violates each rule and one that satisfies them all.
+// Tests the import rules with small projects that violate each rule, and one that satisfies them all.
 // @module-tag long
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import config from '../../.dependency-cruiser.mjs';
 
 const root = join(import.meta.dirname, '../..');
 const projectDirs: string[] = [];
@@ -34,88 +35,136 @@ function violationsOf(files: Record<string, string>): string[] {
 
 const thing = 'export const thing = 1;\nexport type Thing = number;\n';
 
+const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
+
+/** A folder of each home that no rule but the order of the homes keeps from any other. */
+const folderOf = (home: string): string => ({ store: 'store/protocol', simulator: 'simulator/lab' })[home] ?? home;
+
 test('a project that follows the import rules has no violations', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
-    'src/store/protocol/value.ts':
-      "import { thing } from '../base/ids';\nexport const b = thing;\nexport type Thing = number;\n",
-    'src/store/protocol/a.test.ts':
-      "import { readFileSync } from 'node:fs';\nimport { test } from 'vitest';\nimport './value';\ntest('', () => readFileSync);\n",
-    'src/store/storage/disk-contract.ts': "import { test } from 'vitest';\nexport const suite = test;\n",
+    'src/store/protocol/value.ts': "export { thing } from '#base/ids.ts';\nexport type Thing = number;\n",
+    'src/store/protocol/a.test.ts': "import 'node:fs';\nimport 'vitest';\nimport './value';\n",
+    'src/store/storage/disk-contract.ts': "import 'vitest';\n",
     'src/store/storage/disk.test.ts': "import './disk-contract';\n",
-    'src/store/storage/indexeddb/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
-    'src/simulator/trace/events/a.ts':
-      "import type { Thing } from '../../protocol/value';\nexport type Other = Thing | import('../../protocol/value').Thing;\n",
-    'src/simulator/lab/node-lab.ts':
-      "import { b } from '../protocol/value';\nexport const lab = b;\nexport type Lab = number;\n",
-    'src/app/entrypoints/a.ts': "import type { Lab } from '../lab/node-lab';\nexport const scenario: Lab = 1;\n",
-    'src/laboratory/main.tsx':
-      "import { useState } from 'react';\nimport { lab } from '../lab/node-lab';\nexport const Main = () => <p>import {useState(lab)}</p>;\n",
-    'src/simulator/cli/lab.ts':
-      "import { readFileSync } from 'node:fs';\nimport { lab } from '../lab/node-lab';\nreadFileSync(String(lab));\n",
+    'src/store/storage/indexeddb/disk.ts': "import 'idb';\n",
+    'src/simulator/trace/events/a.ts': "export type { Thing } from '#store/protocol/value.ts';\n",
+    'src/simulator/lab/node-lab.ts': "export { thing } from '#store/protocol/value.ts';\n",
+    'src/simulator/cli/lab.ts': "import 'node:fs';\nimport '../lab/node-lab';\n",
+    'src/simulator/cli/page.mjs': 'export const port = 1;\n',
+    'src/laboratory/guidance/parts.ts': thing,
+    'src/laboratory/page/page.tsx': "import 'react';\nimport '#simulator/lab/node-lab.ts';\n",
+    'src/course/lessons/lesson.ts': "import '#laboratory/guidance/parts.ts';\n",
+    'src/course/page/lesson.tsx': "import 'react';\nimport '#laboratory/page/page.tsx';\nimport '../lessons/lesson';\n",
+    'src/app/main.ts': "import '#course/page/lesson.tsx';\n",
+    'src/app/cli/start.mjs': "import '../../simulator/cli/page.mjs';\n",
   });
   expect(violations).toEqual([]);
 });
 
-test('each import rule reports a file that violates it', () => {
+test('no home may import a later one, not even in a test, lazily or for a type', () => {
+  const forms = {
+    'value.ts': (path: string) => `import '${path}';\n`,
+    'value.test.ts': (path: string) => `import '${path}';\n`,
+    'lazy.ts': (path: string) => `export const load = () => import('${path}');\n`,
+    'type.ts': (path: string) => `export type { Thing } from '${path}';\n`,
+  };
+  const files = Object.fromEntries(HOMES.map((home) => [`src/${folderOf(home)}/thing.ts`, thing]));
+  const expected: string[] = [];
+
+  for (const [i, home] of HOMES.entries())
+    for (const later of HOMES.slice(i + 1))
+      for (const [name, source] of Object.entries(forms)) {
+        const file = `${folderOf(home)}/${later}-${name}`;
+        files[`src/${file}`] = source(`#${folderOf(later)}/thing.ts`);
+        expected.push(`${home}-imports: ${file}`);
+      }
+
+  expect(violationsOf(files)).toEqual(expect.arrayContaining(expected));
+});
+
+/** For each other rule, a file that violates it, and the file's import. */
+const VIOLATIONS: Record<string, readonly [file: string, imported: string]> = {
+  'integration-imports': ['integration/script.ts', '../../scripts/thing'],
+  'protocol-imports': ['store/protocol/disk.ts', '../storage/thing'],
+  'storage-imports': ['store/storage/value.ts', '../protocol/thing'],
+  'sandbox-imports': ['simulator/sandbox/lab.ts', '../lab/thing'],
+  'sandbox-imports-types': ['simulator/sandbox/value.ts', '#store/protocol/thing.ts'],
+  'cluster-imports': ['simulator/cluster/lab.ts', '../lab/thing'],
+  'trace-imports': ['simulator/trace/lab.ts', '../lab/thing'],
+  'trace-imports-types': ['simulator/trace/value.ts', '#store/storage/thing.ts'],
+  'checks-imports': ['simulator/checks/lab.ts', '../lab/thing'],
+  'lab-imports': ['simulator/lab/swarm.ts', '../swarm/thing'],
+  'analysis-imports': ['simulator/analysis/swarm.ts', '../swarm/thing'],
+  'interop-imports': ['simulator/interop/swarm.ts', '../swarm/thing'],
+  'swarm-imports': ['simulator/swarm/sandbox.ts', '../sandbox/thing'],
+  'cli-imports': ['simulator/cli/disk.ts', '#store/storage/thing.ts'],
+  'classroom-imports': ['course/classroom/disk.ts', '#store/storage/thing.ts'],
+  'cluster-wire-imports': ['simulator/cluster/wire/up.ts', '../conductor/thing'],
+  'cluster-node-imports': ['simulator/cluster/node/up.ts', '../conductor/thing'],
+  'cluster-executors-imports': ['simulator/cluster/executors/up.ts', '../conductor/thing'],
+  'cluster-conductor-imports': ['simulator/cluster/conductor/up.ts', '../node/thing'],
+  'place-of-react': ['course/lessons/hooked.ts', 'react'],
+  'place-of-workbox': ['laboratory/cached.ts', 'workbox-core'],
+  'place-of-redis': ['course/classroom/client/stored.ts', '@redis/client'],
+  'place-of-socket': ['laboratory/connected.ts', 'socket.io-client'],
+  'place-of-commander': ['laboratory/commanded.ts', '@commander-js/extra-typings'],
+  'place-of-quickjs': ['laboratory/compiled.ts', 'sucrase'],
+  'place-of-acorn': ['laboratory/parsed.ts', 'acorn'],
+  'place-of-diff': ['laboratory/compared.ts', 'diff'],
+  'place-of-csv': ['laboratory/table.ts', 'papaparse'],
+  'place-of-idb': ['store/protocol/stored.ts', 'idb'],
+  'place-of-comlink': ['store/storage/proxied.ts', 'comlink'],
+  'known-home': ['attic/a.ts', '#base/thing.ts'],
+  'name-the-home': ['laboratory/climbing.ts', '../base/thing'],
+  'page-uses-the-lab': ['debugger/page/disk.ts', '#store/storage/thing.ts'],
+  'logic-without-page': ['course/lessons/drawn.ts', '#laboratory/sharing/thing.ts'],
+  'student-without-cluster': ['course/student/lab.ts', '#simulator/lab/thing.ts'],
+  'node-only-in-cli': ['store/protocol/path.ts', 'node:path'],
+  'test-libraries-only-in-tests': ['store/protocol/tested.ts', 'vitest'],
+  'no-tests-in-the-product': ['base/shipping.ts', './testing/thing'],
+  'independent-referee': ['simulator/swarm/testing/referee/checks.ts', '#simulator/lab/thing.ts'],
+  'views-below-panels': ['laboratory/views/ring.ts', '../sharing/thing'],
+  'shipped-libraries-only': ['laboratory/built.ts', 'vite'],
+  'declared-libraries-only': ['laboratory/borrowed.ts', 'd3-shape'],
+  'no-cycles': ['base/itself.ts', './itself'],
+  resolvable: ['base/nowhere.ts', './missing'],
+};
+
+const FOLDERS_WITH_THING = [
+  'scripts',
+  'src/base',
+  'src/base/testing',
+  'src/store/protocol',
+  'src/store/storage',
+  'src/simulator/sandbox',
+  'src/simulator/cluster/conductor',
+  'src/simulator/cluster/node',
+  'src/simulator/lab',
+  'src/simulator/swarm',
+  'src/laboratory/sharing',
+];
+
+test('each other import rule reports a file that violates it', () => {
+  const cases = Object.entries(VIOLATIONS);
   const violations = violationsOf({
-    'src/base/ids.ts': thing,
-    'src/store/storage/storage-event.ts': thing,
-    'src/laboratory/features/share.ts': thing,
-    'src/laboratory/views/ring.ts': "export const share = () => import('../features/share');\n",
-    'src/laboratory/views/ring.test.tsx': "export const share = () => import('../features/share');\n",
-    'src/base/up.ts': "export * from '../storage/storage-event';\n",
-    'src/store/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
-    'src/store/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
-    'src/store/protocol/hooked.ts': "import { useState } from 'react';\nexport const use = useState;\n",
-    'src/store/protocol/disk.ts': "import { openDB } from 'idb';\nexport const open = openDB;\n",
-    'src/store/protocol/path.ts': "import { join } from 'node:path';\nexport const glue = join;\n",
-    'src/store/protocol/tested.ts': "import { test } from 'vitest';\nexport const it = test;\n",
-    'src/store/protocol/shipping.ts': "import './a.test';\n",
-    'src/store/protocol/a.test.ts': "import '../ui/view';\n",
-    'src/store/protocol/nowhere.ts': "import './missing';\n",
-    'src/store/protocol/one.ts': "import { two } from './two';\nexport const one = () => two;\n",
-    'src/store/protocol/two.ts': "import { one } from './one';\nexport const two = () => one;\n",
-    'src/store/protocol/left.ts': "import type { Right } from './right';\nexport type Left = Right[];\n",
-    'src/store/protocol/right.ts': "import type { Left } from './left';\nexport type Right = { left: Left };\n",
-    'src/simulator/trace/events/values.ts':
-      "import { thing } from '../../storage/storage-event';\nexport const copy = thing;\n",
-    'src/store/storage/proxied.ts': "import { wrap } from 'comlink';\nexport const remote = wrap;\n",
-    'src/laboratory/view.tsx':
-      "import { thing } from '../storage/storage-event';\nexport const View = () => <p>{thing}</p>;\n",
-    'src/laboratory/built.ts': "import { build } from 'vite';\nexport const run = build;\n",
-    'src/laboratory/borrowed.ts': "import { line } from 'd3-shape';\nexport const draw = line;\n",
-    'src/app/page/mount.tsx': thing,
-    'src/laboratory/page/page.tsx': "import '../state/store';\n",
-    'src/laboratory/state/store.ts': thing,
-    'src/laboratory/state/upward.ts': "import '../app/mount';\n",
-    'src/attic/a.ts': "import '../base/ids';\n",
-    'src/simulator/cluster/conductor/conductor.ts': thing,
-    'src/simulator/cluster/node/host.ts': "import '../conductor/conductor';\n",
+    ...Object.fromEntries(FOLDERS_WITH_THING.map((folder) => [`${folder}/thing.ts`, thing])),
+    ...Object.fromEntries(cases.map(([, [file, imported]]) => [`src/${file}`, `import '${imported}';\n`])),
   });
 
-  expect(violations).toEqual([
-    'base-imports: base/up.ts',
-    'cluster-node-imports: cluster/node/host.ts',
-    'declared-libraries-only: ui/borrowed.ts',
-    'known-layer: attic/a.ts',
-    'libraries-of-cluster-lab-ui: storage/proxied.ts',
-    'libraries-of-storage-indexeddb-lab-runs-ui-browser: protocol/disk.ts',
-    'libraries-of-ui: protocol/hooked.ts',
-    'no-cycles: protocol/left.ts',
-    'no-cycles: protocol/one.ts',
-    'no-folder-cycles: ui/app/page.tsx',
-    'no-tests-in-the-product: protocol/shipping.ts',
-    'node-only-in-cli: protocol/path.ts',
-    'protocol-imports: protocol/a.test.ts',
-    'protocol-imports: protocol/lazy.ts',
-    'protocol-imports: protocol/value.ts',
-    'resolvable: protocol/nowhere.ts',
-    'shipped-libraries-only: protocol/tested.ts',
-    'shipped-libraries-only: ui/built.ts',
-    'test-libraries-only-in-tests: protocol/tested.ts',
-    'trace-imports-types: trace/events/values.ts',
-    'ui-imports: ui/view.tsx',
-    'views-below-features: ui/views/ring.ts',
-  ]);
+  expect(violations).toEqual(expect.arrayContaining(cases.map(([rule, [file]]) => `${rule}: ${file}`)));
+  const tested = [...HOMES.slice(0, -1).map((home) => `${home}-imports`), ...Object.keys(VIOLATIONS)];
+  expect(config.forbidden.map(({ name }) => name).sort()).toEqual(tested.sort());
+});
+
+test('a cycle of types, or between two folders, is a violation', () => {
+  const violations = violationsOf({
+    'src/base/left.ts': "import type { Right } from './right';\nexport type Left = Right[];\n",
+    'src/base/right.ts': "import type { Left } from './left';\nexport type Right = { left: Left };\n",
+    'src/laboratory/page/mount.tsx': thing,
+    'src/laboratory/page/page.tsx': "import '../state/store';\n",
+    'src/laboratory/state/store.ts': thing,
+    'src/laboratory/state/upward.ts': "import '../page/mount';\n",
+  });
+  expect(violations).toEqual(['no-cycles: base/left.ts', 'no-folder-cycles: laboratory/page/page.tsx']);
 });
