@@ -2,8 +2,6 @@
 
 import { useEffect } from 'react';
 import { shallow } from 'zustand/shallow';
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Tempo } from '#simulator/lab/playback/lesson-tempo.ts';
 import { MESSAGE_SECONDS, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
@@ -13,6 +11,7 @@ import { IS_EMBED } from '../browser/embedding';
 import { useLab } from '../context/lab-context';
 import { currentNodes } from '../context/nodes';
 import { currentChoices } from '../context/use-narration';
+import { useGuidance } from '../guidance/guidance';
 import { MIN_CAPTION_MS } from '../playback/caption-time';
 import { type Following, isReplaying, type Playback, type StoryView } from '../playback/playback';
 import { playableUntil } from '../playback/rerun-playback';
@@ -132,7 +131,7 @@ function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording 
     open = { ...open, node: storageNode(cluster, { node, key }, isLesson) };
   }
 
-  const omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits;
+  const omits = useGuidance.getState().task?.omits;
   return narrator.narrate({ key, open, recording, isLesson, showsEveryStep, showsDetails, omits });
 }
 

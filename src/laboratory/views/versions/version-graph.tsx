@@ -10,9 +10,9 @@ import { type Values, valueLabel } from '#simulator/trace/text/value-label.ts';
 import type { VersionNode } from '#simulator/trace/views/views.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
+import { useScreen } from '../../screen/use-screen';
 import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
-import { useLessonStepScene } from '../network/scene/use-network-frame';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
@@ -83,7 +83,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const { shown, room, isBrief, comparison, picked } = props;
   const { model, wholeValueOf, siblings, merge } = shown;
   const { key, name } = model;
-  const hasItems = useLessonStepScene()?.highlight.includes('items') === true;
+  const hasItems = useScreen(({ guide }) => guide?.highlighted.includes('items') === true);
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
 
