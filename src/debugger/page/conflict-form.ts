@@ -5,7 +5,6 @@ import { create } from 'zustand';
 import { withoutMetadata } from '#base/couchdb-revision.ts';
 import { thrownMessage, tryIgnoringLabError } from '#base/lab-error.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
-import { storedMergeFunction } from '#laboratory/state/merge-function-draft.ts';
 import { isEqual, WorkDocument } from '#laboratory/state/work-document.ts';
 import { readConflictExport, withoutHttpHeaders } from '#simulator/interop/data/database-export.ts';
 import { type MergeCheck, observedSchema, parseMergeCheck } from '../conflicts/checker/check-input';
@@ -20,6 +19,7 @@ import type { ProjectFolder } from '../conflicts/project-folder';
 import { readLiteral } from '../conflicts/values/read-literal';
 import { type ClusterConflict, hasTexts, restoreClusterConflict, useClusterConflict } from './cluster-conflict';
 import { importsFromFolder } from './dropped-folder';
+import { storedMergeFunction } from './merge-function-draft';
 
 const MAX_REPLACED = 5;
 

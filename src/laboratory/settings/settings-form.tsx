@@ -2,11 +2,11 @@
 
 import { type ReactNode, useEffect, useId } from 'react';
 import { MAX_CLUSTER_NODES } from '#base/cluster-size.ts';
+import { storedMergeFunction, useMergeFunctionDraft } from '#debugger/page/merge-function-draft.ts';
 import type { SettingsCheck } from '#simulator/lab/settings/validate-settings.ts';
 import { Button } from '../components/button';
 import { Input, Select, TextArea } from '../components/fields';
 import { Heading } from '../components/heading';
-import { storedMergeFunction, useMergeFunctionDraft } from '../state/merge-function-draft';
 import {
   type ClusterForm,
   datacentersInForm,

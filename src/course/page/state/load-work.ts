@@ -1,6 +1,6 @@
 // Loads the work that several features read. Lessons and pages wait for it, but the laboratory does not.
 
-import { storedMergeFunction } from '#laboratory/state/merge-function-draft.ts';
+import { storedMergeFunction } from '#debugger/page/merge-function-draft.ts';
 import { storedProgress } from './course-progress';
 import { storedLessonDraft } from './lesson-draft';
 import { storedProblems } from './solved-problems';

@@ -1,6 +1,6 @@
 // The merge function that the user last wrote for a key of the cluster, with its call and its imports.
 import { z } from 'zod';
-import { WorkDocument } from './work-document';
+import { WorkDocument } from '#laboratory/state/work-document.ts';
 
 const draftSchema = z.object({
   /** Undefined until the user writes one. */
