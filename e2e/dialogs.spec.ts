@@ -2,7 +2,8 @@
 // `test` fixture fails on any exception.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
-import type { Dialog } from '#laboratory/state/ui-store.ts';
+import type { LESSON_EDITOR } from '#course/page/state/routes.ts';
+import type { LabDialog } from '#laboratory/state/ui-store.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { seriousViolations } from './support/accessibility';
 import { inPage, networkNode, openQuiet, operations, runCommand, showTab, toggleLine } from './support/lab-page';
@@ -12,7 +13,7 @@ import { expect, test } from './support/test';
 test.use({ viewport: { width: 1366, height: 650 }, simulated: true });
 
 /** The palette's entry for each dialog. The compiler rejects a new dialog until it is listed here. */
-const COMMANDS: Readonly<Record<Exclude<Dialog, 'palette'>, string>> = {
+const COMMANDS: Readonly<Record<Exclude<LabDialog, 'palette'> | typeof LESSON_EDITOR, string>> = {
   help: 'Help and keyboard shortcuts',
   settings: 'All settings of this cluster',
   'new-cluster': 'New cluster…',
@@ -28,7 +29,7 @@ const COMMANDS: Readonly<Record<Exclude<Dialog, 'palette'>, string>> = {
   placement: 'Compare placement strategies',
   'what-if': 'Quorum calculator…',
   glossary: 'Definition of vector clock',
-  'make-lesson': 'Create or edit a lesson…',
+  'course/lesson-editor': 'Create or edit a lesson…',
   resolve: 'Resolve the 2 siblings of cart…',
 };
 

@@ -2,15 +2,8 @@
 // to start.
 
 import { useEffect } from 'react';
-import { shownExerciseOf, shownLessonOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { onSwitchInOtherTab, useOwner } from '#course/page/state/enrolments.ts';
-import { withWork } from '#course/page/state/load-work.ts';
-import { leaveStudentsWork } from '#course/page/state/student-switch.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
-import { currentHash, onHashChange, replaceHash } from '#laboratory/browser/address.ts';
-import { reportUnlessCancelled, withChunkRetry } from '#laboratory/browser/chunk-retry.ts';
-import { lazyComponent, prefetchedComponent } from '#laboratory/browser/lazy-component.ts';
+import { currentHash } from '#laboratory/browser/address.ts';
+import { prefetchedComponent } from '#laboratory/browser/lazy-component.ts';
 import { hasPlaceholder } from '#laboratory/browser/use-remove-shell.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { ChunkError } from '#laboratory/components/chunk-error.tsx';
@@ -19,6 +12,7 @@ import { LoadingPage } from '#laboratory/components/loading-page.tsx';
 import { NoticePage } from '#laboratory/components/notice-page.tsx';
 import { LabProvider } from '#laboratory/context/lab-context.tsx';
 import { PageContext } from '#laboratory/context/page-context.tsx';
+import { useActivities, useRoute } from '#laboratory/context/products.ts';
 import { DropHandler } from '#laboratory/file-import/drop-handler.tsx';
 import { trackFocus } from '#laboratory/keyboard/focus.ts';
 import { LinkedRunPage } from '#laboratory/layout/title-frame.tsx';
@@ -27,70 +21,43 @@ import { LazyDialogs } from '#laboratory/page/lazy-dialogs.tsx';
 import { useAppearance } from '#laboratory/page/use-appearance.ts';
 import { useAwaitsLinkedRun } from '#laboratory/playback/rerun-playback.ts';
 import { useHeldClock } from '#laboratory/playback/store.ts';
-import { useScreen } from '#laboratory/screen/use-screen.ts';
-import { parseTeacherRoute, useRoute } from '#laboratory/state/routes.ts';
-import { hasUsedOwnCluster, labOf, useRuns } from '#laboratory/state/runs.ts';
+import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { ReplayProgress } from '#laboratory/top-bar/replay-progress.tsx';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
 
-const lazyPage: typeof lazyComponent = (load) => lazyComponent(() => withWork(load()), <LoadingPage />);
-
 const PageToaster = prefetchedComponent(async () => (await import('#laboratory/page/page-toaster.tsx')).PageToaster);
-const CoursePage = lazyPage(async () => (await import('#course/page/overview/course-page.tsx')).CoursePage);
-const CodingPage = lazyPage(async () => (await import('#course/page/coding/coding-page.tsx')).CodingPage);
-const AssignmentPage = lazyPage(
-  async () => (await import('#course/page/assignments/assignment-page.tsx')).AssignmentPage,
-);
-const BuilderPage = lazyPage(async () => (await import('#course/page/assignments/builder-page.tsx')).loadBuilderPage());
-const GradingPage = lazyPage(async () => (await import('#course/page/gradebook/grading-page.tsx')).GradingPage);
-const ProblemPage = lazyPage(async () => (await import('#course/page/problems/problem-page.tsx')).ProblemPage);
-const ConflictPage = lazyPage(async () => (await import('#debugger/page/conflict-page.tsx')).loadConflictPage());
-const ComparePage = lazyPage(async () => (await import('#laboratory/compare/compare-page.tsx')).ComparePage);
-const HandoutPage = lazyPage(async () => (await import('#course/page/overview/handout-page.tsx')).HandoutPage);
 
 export function App() {
   const theme = useAppearance();
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
-  const awaitsExercise = useRunRoute();
-  useLiveClass();
+  const activities = useActivities();
+  useEffect(() => activities.start(), [activities]); // first, because opening a link may change the address
+  const pendingLink = useRunRoute();
   useEffect(trackFocus, []);
-  useEffect(() => onSwitchInOtherTab(leaveStudentsWork), []);
 
-  const owner = useOwner();
   const route = useRoute();
   const hash = currentHash(); // `useRoute` renders again when it changes
-  const isExercise = useSession((session) => shownExerciseOf(session) !== undefined);
-  const starting = useScreen((screen) => screen.starting) ?? (awaitsExercise && !isExercise ? 'exercise' : undefined);
-  const isLesson = useSession(shownLessonOf) !== undefined;
+  const startingPage = activities.useStartingPage(pendingLink);
+  const keepsPage = activities.useKeepsPage();
   const awaitsRun = useAwaitsLinkedRun();
-  const isCluster = route.is === 'cluster' && starting === undefined && !awaitsRun;
+  const isCluster = route.is !== 'page' && startingPage === undefined && !awaitsRun;
 
   const lab = useRuns(({ shown }) => labOf(shown));
   const rewinds = useRuns((runs) => runs.rewinds);
 
   // The user's cluster is hidden while an activity starts, and playing on would slow that start down.
   const mainLab = useRuns((runs) => runs.mainLab);
-  useHeldClock(mainLab, 'opening', starting !== undefined);
+  useHeldClock(mainLab, 'opening', startingPage !== undefined);
 
   return (
     <PageContext value={page}>
       <ErrorBoundary name="This page" look="page" resetKey={hash}>
         {awaitsRun && <LinkedRunPage />}
-        {starting === 'lesson' && <StartingPage what="lesson" />}
-        {starting === 'exercise' && route.is === 'cluster' && <StartingPage what="exercise" />}
-        {route.is === 'course' && starting !== 'lesson' && <CoursePage />}
-        {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
-        {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
-        {route.is === 'problem' && <ProblemPage key={route.hash + owner} hash={route.hash} />}
-        {route.is === 'builder' && <BuilderPage />}
-        {route.is === 'grading' && <GradingPage />}
-        {route.is === 'debug-conflict' && <ConflictPage />}
-        {route.is === 'compare' && <ComparePage replayProgress={<ReplayProgress />} />}
-        {route.is === 'handout' && <HandoutPage name={route.lesson} />}
+        {startingPage}
+        {route.is === 'page' && route.page.render()}
         {isCluster && state.is === 'open' && lab !== undefined && (
-          // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.
-          <LabProvider key={isLesson ? 'lesson' : `${state.generation} ${rewinds}`} lab={lab}>
+          <LabProvider key={keepsPage ? 'activity' : `${state.generation} ${rewinds}`} lab={lab}>
             <LabPage />
           </LabProvider>
         )}
@@ -108,18 +75,6 @@ export function App() {
       <ChunkError />
       <DropHandler />
     </PageContext>
-  );
-}
-
-/** Hides the user's own cluster, so that the first clicks cannot go to it. */
-function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
-  const hasOwnCluster = useRuns(hasUsedOwnCluster);
-  return (
-    <NoticePage title={`Starting the ${what}`} actions={<ReplayProgress />}>
-      <p>
-        The {what} has a cluster of its own. {hasOwnCluster && 'Yours is not changed.'}
-      </p>
-    </NoticePage>
   );
 }
 
@@ -202,27 +157,4 @@ function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErro
       <p className="font-mono text-xs">{code}</p>
     </NoticePage>
   );
-}
-
-function openLiveClass(key?: string): void {
-  withChunkRetry(() => import('#course/page/live-class/class-session.ts')).then(
-    (session) => session.connectToClass(key),
-    reportUnlessCancelled,
-  );
-}
-
-function openTeacherLink(): boolean {
-  const key = parseTeacherRoute(currentHash());
-  if (key === undefined) return false;
-  replaceHash(''); // hide the teacher's key: the screen may be projected
-  openLiveClass(key);
-  return true;
-}
-
-/** Opens the live class of a teacher link (`#teach=KEY`), or rejoins this tab's class after a reload. */
-function useLiveClass(): void {
-  useEffect(() => {
-    if (!openTeacherLink() && useTeaching.getState().isTeaching) openLiveClass();
-    return onHashChange(openTeacherLink);
-  }, []);
 }

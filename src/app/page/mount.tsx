@@ -6,12 +6,14 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { ProductsContext } from '#laboratory/context/products.ts';
 import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
 import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
+import { PRODUCTS } from './products';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
@@ -24,10 +26,12 @@ export function mountApp(root: HTMLElement): void {
   ignoreStrayClicks();
   mountAnnouncer();
   createRoot(root).render(
-    <ErrorBoundary name="Ringside" look="page">
-      <ViewControlsContext value={FEATURE_CONTROLS}>
-        <App />
-      </ViewControlsContext>
-    </ErrorBoundary>,
+    <ProductsContext value={PRODUCTS}>
+      <ErrorBoundary name="Ringside" look="page">
+        <ViewControlsContext value={FEATURE_CONTROLS}>
+          <App />
+        </ViewControlsContext>
+      </ErrorBoundary>
+    </ProductsContext>,
   );
 }

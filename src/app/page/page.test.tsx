@@ -8,6 +8,7 @@ import { type Locator, page, userEvent } from 'vitest/browser';
 import { nodeId } from '#base/ids.ts';
 import { startDesignTask, useTaskSource } from '#course/page/state/design-task-source.ts';
 import { loadWork } from '#course/page/state/load-work.ts';
+import { BUILDER_ROUTE, COURSE_ROUTE } from '#course/page/state/routes.ts';
 import { useTeaching } from '#course/page/state/teaching.ts';
 import { createActions } from '#laboratory/actions/actions.ts';
 import { DURING_CLASS } from '#laboratory/actions/undo-choice.ts';
@@ -19,7 +20,6 @@ import { ArrivalHeading } from '#laboratory/components/arrival-heading.tsx';
 import { ChunkError } from '#laboratory/components/chunk-error.tsx';
 import { PageHeader } from '#laboratory/components/page-header.tsx';
 import { openRuns } from '#laboratory/state/open-run.ts';
-import { BUILDER_ROUTE, COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { recordViewHistory, withoutHistoryEntry } from '#laboratory/state/view-history.ts';
@@ -27,6 +27,7 @@ import { createLab, mount, screenshot } from '#laboratory/testing/mount.tsx';
 import { mountLaboratory, mountLesson } from '#laboratory/testing/mount-page.tsx';
 import { boxesOverlap } from '#laboratory/views/picture/geometry/label-placement.ts';
 import { validateScenario } from '#simulator/analysis/comparison/comparison.ts';
+import { PRODUCTS } from './products';
 import { useRunRoute } from './use-run-route';
 
 // No notice covers the network, a figure, the rows, or Put and Get.
@@ -281,7 +282,7 @@ describe('an exercise that is still loading', () => {
     { what: 'does not open if the user leaves, even before `hashchange` has fired', next: COURSE_ROUTE, opened: [] },
   ])('$what', async ({ next, opened }) => {
     await loadWork(); // so that the exercise needs no further task to begin
-    await mount(<Router />);
+    await mount(<Router />, { products: PRODUCTS });
     const openings = new Set<string>();
     onTestFinished(useRuns.subscribe(({ opening }) => opening && openings.add(opening.name)));
 

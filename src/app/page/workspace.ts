@@ -21,6 +21,7 @@ import { changeForm } from '#laboratory/state/clients.ts';
 import { openMainLab } from '#laboratory/state/main-lab.ts';
 import { onSurplusRun, reopenRun } from '#laboratory/state/open-run.ts';
 import { endAwaitingShownRun } from '#laboratory/state/restoring.ts';
+import { linkOf, parseRoute, type RouteParsers } from '#laboratory/state/routes.ts';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, showRun, useRuns, waitFor } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { withoutHistoryEntry } from '#laboratory/state/view-history.ts';
@@ -92,7 +93,7 @@ const workspaceSchema = z.object({
 type Workspace = z.output<typeof workspaceSchema>;
 
 /** Restores the saved workspace, if any, and saves it from then on. Never rejects. */
-export async function resumeWorkspace(): Promise<void> {
+export async function resumeWorkspace(products: readonly RouteParsers[]): Promise<void> {
   void copyLegacyWork();
   startAutosave();
   onSurplusRun((run) => offerReopen(run, `Closed “${run.name}” to make room for another run.`));
@@ -100,7 +101,7 @@ export async function resumeWorkspace(): Promise<void> {
   const saved = readWorkspace(workspaceSchema);
   if (saved?.queued) toast(`Never sent, because the page was reloaded: ${saved.queued}.`, { duration: 20_000 });
   if (saved !== undefined && (await openMainLab()).state === 'open')
-    await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
+    await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab), products);
   // Added only now, so that a reload during the restore keeps the complete record.
   onPageHidden(save);
   recordViews();
@@ -110,7 +111,7 @@ export async function resumeWorkspace(): Promise<void> {
 function save(): void {
   const { mainLab, runs: all, shown, own } = useRuns.getState();
   if (mainLab === undefined) return;
-  // Lessons and exercises reopen from their address, so their runs and branches are not saved.
+  // Activities reopen from their address, so their runs and branches are not saved.
   const runs = all.filter(({ isAutosaved }) => isAutosaved);
   const { viewPosition, stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest, forms } =
     useUiStore.getState();
@@ -180,9 +181,9 @@ function mainPlayback(lab: ObservableLab) {
   return { speed: isUsersSpeed ? clock.usersSpeed : 'auto', isPaused };
 }
 
-async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {
-  // An address that names a lesson or an exercise opens it, even if it had not yet replaced the displayed run.
-  const opensActivity = /[#&-](lesson|chapter|exercise)=/.test(saved.hash);
+async function restore(saved: Workspace, mainLab: ObservableLab, products: readonly RouteParsers[]): Promise<void> {
+  // An address that names an activity opens it, even if it had not yet replaced the displayed run.
+  const opensActivity = linkOf(parseRoute(saved.hash, products))?.isActivity === true;
   // Displaying a run writes its address, which would leave a page such as Compare.
   const isBehindPage = saved.runs.some(({ id, route }) => id === saved.shown && route !== '' && route !== saved.hash);
   const isSamePage = saved.hash === currentHash() && !opensActivity && !isBehindPage;
@@ -219,7 +220,7 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
   }
 }
 
-/** A user who has left their lesson before this run was ready gets it now, unless they have begun other work. */
+/** A user who has left their activity before this run was ready gets it now, unless they have begun other work. */
 function restoreOwnRun(id: string, isMainUntouched: boolean): void {
   const { own, shown } = useRuns.getState();
   if (own !== undefined && !(own === MAIN_RUN && isMainUntouched)) return;

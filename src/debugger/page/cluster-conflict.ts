@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { create } from 'zustand';
 import { readStored, writeStored } from '#laboratory/browser/local-storage.ts';
+import type { MergeToolResult } from '#laboratory/resolve/resolve-dialog.tsx';
 import { labOf, MAIN_RUN, onLabReplacement, type Runs, useRuns } from '#laboratory/state/runs.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 
@@ -27,12 +28,9 @@ export interface ClusterConflict extends z.output<typeof storedSchema> {
   readonly generation: number;
 }
 
-/** The value that the function returned for those siblings, or why there is none to store. Undefined deletes the key. */
-export type DebuggedResult = { readonly value: PlainValue | undefined } | { readonly problem: string };
-
 interface ClusterConflictState {
   readonly conflict?: ClusterConflict | undefined;
-  readonly result?: DebuggedResult | undefined;
+  readonly result?: MergeToolResult | undefined;
 }
 
 export const useClusterConflict = create<ClusterConflictState>()(() => ({}));
@@ -71,7 +69,7 @@ export function debuggedResult(
   key: string,
   ids: readonly string[],
   values: readonly PlainValue[],
-): DebuggedResult | undefined {
+): MergeToolResult | undefined {
   const { conflict, result } = useClusterConflict.getState();
   if (conflict?.key !== key || result === undefined) return undefined;
 

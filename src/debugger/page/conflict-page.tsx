@@ -5,7 +5,6 @@ import { thrownMessage } from '#base/lab-error.ts';
 import { currentHash, onHashChange, replaceHash } from '#laboratory/browser/address.ts';
 import { toast } from '#laboratory/browser/toast.ts';
 import { PageHeader } from '#laboratory/components/page-header.tsx';
-import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
 import { decodeLinkParameter } from '#simulator/lab/runs/run-link.ts';
 import { CONFLICT_PARAMETER } from '../conflicts/checker/conflict-link';
 import { BackLink } from './back-link';
@@ -18,6 +17,7 @@ import { ConflictList } from './conflict-list';
 import { ConflictResult } from './conflict-result';
 import { ModelEditor } from './model-editor';
 import { linkedToken } from './node-module';
+import { DEBUG_CONFLICT_ROUTE } from './routes';
 import { ShareButton } from './share-button';
 import { useDebugger } from './use-debugger';
 

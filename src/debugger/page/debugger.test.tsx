@@ -5,7 +5,6 @@ import { flushSync } from 'react-dom';
 import { assert, describe, expect, it } from 'vitest';
 import { commands, page, userEvent } from 'vitest/browser';
 import { currentHash, replaceHash } from '#laboratory/browser/address.ts';
-import { ResolveDialog } from '#laboratory/resolve/resolve-dialog.tsx';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { createLab, mount, textProblems } from '#laboratory/testing/mount.tsx';
 import { readConflictExport } from '#simulator/interop/data/database-export.ts';
@@ -15,6 +14,7 @@ import { editForm, formFromFile, replaceForm } from './conflict-form';
 import { openExport } from './conflict-import';
 import { ConflictList } from './conflict-list';
 import { loadConflictPage } from './conflict-page';
+import { LinkedResolveDialog } from './linked-resolve-dialog';
 
 // The debugger's links, its data model form and its code editor.
 describe('a conflict', () => {
@@ -294,7 +294,8 @@ describe('the table of edits', () => {
     await laptop.get('trip');
     await phone.put('trip', { budget: 80 }, { via: 'n1' });
     await laptop.put('trip', { budget: 130 }, { via: 'n2' });
-    const openResolve = () => mount(<ResolveDialog onClose={() => undefined} />, { lab, ui: { selectedKey: 'trip' } });
+    const openResolve = () =>
+      mount(<LinkedResolveDialog onClose={() => undefined} />, { lab, ui: { selectedKey: 'trip' } });
     const dialog = page.getByRole('dialog');
 
     await openResolve();

@@ -1,5 +1,8 @@
 // The merge function that the user last wrote for a key of the cluster, with its call and its imports.
+
+import { useEffect } from 'react';
 import { z } from 'zod';
+import type { MergeCode } from '#laboratory/context/products.ts';
 import { WorkDocument } from '#laboratory/state/work-document.ts';
 
 const draftSchema = z.object({
@@ -20,3 +23,10 @@ export const storedMergeFunction = new WorkDocument<z.output<typeof draftSchema>
 });
 
 export const useMergeFunctionDraft = storedMergeFunction.useValue;
+
+/** Loads the draft, and returns it in the form of a cluster's settings. */
+export function useDraftedMergeCode(): MergeCode {
+  const { text, options } = useMergeFunctionDraft();
+  useEffect(() => void storedMergeFunction.load(), []);
+  return { mergeFunction: text, ...options };
+}

@@ -1,7 +1,6 @@
 // Opens a key's siblings in the conflict debugger.
 
 import { navigate } from '#laboratory/browser/address.ts';
-import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
 import { shownRun, useRuns } from '#laboratory/state/runs.ts';
 import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
@@ -11,6 +10,7 @@ import type { Conflict } from '../conflicts/model/field';
 import { type ClusterConflict, setClusterConflict } from './cluster-conflict';
 import { formFromExample, loadForm, replaceForm, useConflictForm } from './conflict-form';
 import { useMergeFunctionDraft } from './merge-function-draft';
+import { DEBUG_CONFLICT_ROUTE } from './routes';
 
 /** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
 export function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {

@@ -5,7 +5,6 @@ import { navigate } from '#laboratory/browser/address.ts';
 import { toast } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { openRun } from '#laboratory/state/open-run.ts';
-import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
 import { closeRun, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
@@ -15,6 +14,7 @@ import type { Replay } from '../conflicts/checker/replay';
 import { locationText } from '../conflicts/model/diff';
 import type { Conflict } from '../conflicts/model/field';
 import type { ModelSpec } from '../conflicts/model/model-spec';
+import { DEBUG_CONFLICT_ROUTE } from './routes';
 
 interface ReplayButtonProps {
   /** Undefined disables the button. */

@@ -11,6 +11,7 @@ import { ExerciseCard } from '#course/page/exercises/exercise-card.tsx';
 import { openExercise } from '#course/page/exercises/open-exercise.ts';
 import { setDraft, useDraft } from '#course/page/lesson-editor/draft-store.ts';
 import { branchFromLesson, startLesson } from '#course/page/session/commands.ts';
+import { LESSON_EDITOR } from '#course/page/state/routes.ts';
 import { debuggedResult, setClusterConflict, useClusterConflict } from '#debugger/page/cluster-conflict.ts';
 import { createActions } from '#laboratory/actions/actions.ts';
 import { openInLaboratory } from '#laboratory/compare/open-design.ts';
@@ -54,7 +55,7 @@ describe('a lesson that is being recorded', () => {
   const puts = (...values: string[]) => values.map((value) => `A client puts cart ${value}.`);
 
   async function openEditor(): Promise<void> {
-    openDialog('make-lesson');
+    openDialog(LESSON_EDITOR);
     await expect.element(button('Add actions')).toBeEnabled();
   }
 

@@ -2,7 +2,7 @@
 import { currentHash, currentUrl, entryState, reloadPage, writeEntry } from './address';
 import { IS_EMBED } from './embedding';
 
-interface EmbedPlace {
+export interface EmbedPlace {
   readonly hash: string;
   /** The index of a lesson's step. The hash of a custom lesson does not include it. */
   readonly step?: number | undefined;

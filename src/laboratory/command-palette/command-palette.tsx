@@ -1,18 +1,19 @@
 // The command palette: a searchable list of all actions.
 import { Command } from 'cmdk';
 import { Dialog } from 'radix-ui';
-import { useState } from 'react';
-import { useLessons } from '#course/page/lessons/lesson-catalogue.ts';
+import { useEffect, useState } from 'react';
+import { reportUnlessCancelled } from '../browser/chunk-retry';
 import type { BufferedInput } from '../browser/replay-input';
 import { useTypeAhead } from '../browser/type-ahead';
 import { useCloseWatcher } from '../browser/use-close-watcher';
 import { useActions, useLab, useStatus, useView } from '../context/lab-context';
 import { useCanAct } from '../context/page-context';
+import { useProductList } from '../context/products';
 import { paletteGroups } from './palette-groups';
-import { paletteMatchScore } from './palette-item';
+import { type PaletteGroup, paletteMatchScore } from './palette-item';
 
 /**
- * Whether Enter was pressed while no item matches. The key is held back, because a matching lesson may still be
+ * Whether Enter was pressed while no item matches. The key is held back, because a product's matching item may still be
  * loading.
  */
 const isEnterWithoutMatch = (input: BufferedInput): boolean =>
@@ -24,8 +25,8 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   const { transport } = useStatus();
   const [search, setSearch] = useState('');
   useCloseWatcher(onClose);
-  const lessons = useLessons();
-  useTypeAhead(lessons === undefined, onClose, isEnterWithoutMatch);
+  const loaded = useLoadedGroups();
+  useTypeAhead(loaded.isLoading, onClose, isEnterWithoutMatch);
 
   const groups = paletteGroups({
     lab,
@@ -34,7 +35,9 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
     canAct: useCanAct(),
     playing: transport === 'playing',
     search,
-    lessons: lessons ?? [],
+    tools: useProductList('paletteTools'),
+    links: useProductList('paletteLinks'),
+    groups: loaded.groups,
   });
 
   return (
@@ -89,4 +92,23 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
       )}
     </Command.Dialog>
   );
+}
+
+/** Returns the products' groups. A group is empty until it has loaded, and stays empty if that fails. */
+function useLoadedGroups(): { readonly groups: readonly PaletteGroup[]; readonly isLoading: boolean } {
+  const sources = useProductList('paletteGroups');
+  const [loaded, setLoaded] = useState<ReadonlyMap<string, PaletteGroup['items']>>(new Map());
+
+  useEffect(() => {
+    for (const { title, load } of sources) {
+      const show = (items: PaletteGroup['items']): void => setLoaded((before) => new Map(before).set(title, items));
+      load().then(show, (thrown: unknown) => {
+        show([]);
+        reportUnlessCancelled(thrown);
+      });
+    }
+  }, [sources]);
+
+  const groups = sources.map(({ title }) => ({ title, items: loaded.get(title) ?? [] }));
+  return { groups, isLoading: loaded.size < sources.length };
 }

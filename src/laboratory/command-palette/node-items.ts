@@ -3,10 +3,11 @@
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { currentNodes } from '../context/nodes';
+import type { PaletteItem } from '../context/products';
 import { datacenterNames } from '../selectors/datacenters';
 import { hintsHeldBy } from '../selectors/held-hints';
 import { openDialog, type UiState, useUiStore } from '../state/ui-store';
-import type { PaletteContext, PaletteItem } from './palette-item';
+import type { PaletteContext } from './palette-item';
 
 const MAX_NODES = 64;
 

@@ -2,25 +2,24 @@
 
 import { truncateMiddle } from '#base/text/truncate.ts';
 import { STAGES } from '#base/view-names.ts';
-import { EXERCISES } from '#course/content/exercises/index.ts';
-import { lessonKeywords } from '#course/lessons/lesson-text.ts';
 import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { MESSAGE_ACTIONS } from '../actions/message-actions';
 import { navigate } from '../browser/address';
 import { clientRequestHandlers } from '../client-panel/use-client';
 import { TERMS } from '../components/glossary/terms';
+import type { PaletteItem } from '../context/products';
 import { speedText } from '../format/numbers';
 import { FIXED_SPEEDS } from '../player/speed-panel';
 import { useScreen } from '../screen/use-screen';
 import { openDynamoExample } from '../sharing/dynamo-example';
 import { MAX_CLIENTS } from '../state/client-form';
 import { activateClient, addClient, focusClientForm, formOf } from '../state/clients';
-import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../state/routes';
+import { COMPARE_ROUTE } from '../state/routes';
 import type { StepMode } from '../state/step-modes';
 import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../state/ui-store';
 import { valueBoxOf } from '../state/value-box';
 import { nodeItems } from './node-items';
-import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
+import { keysForSearch, type PaletteContext } from './palette-item';
 
 const MAX_KEYS = 50;
 const MAX_CHARACTERS = 24;
@@ -46,21 +45,13 @@ export const paletteGroups = (context: PaletteContext) =>
     { title: 'Analysis', items: analysisItems(context) },
     { title: 'Page', items: pageItems() },
     { title: 'Glossary', items: glossaryItems() },
-    { title: 'Course', items: lessonItems(context) },
-    { title: 'Exercises', items: EXERCISE_ITEMS },
+    ...context.groups,
   ]
     .map(({ title, items }) => ({
       title,
       items: context.search === '' ? items.filter(({ isCommon }) => isCommon) : items,
     }))
     .filter((group) => group.items.length > 0);
-
-const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
-  lessons.map((lesson) => ({
-    label: `Lesson: ${lesson.title}`,
-    words: lessonKeywords(lesson),
-    run: () => navigate(lessonRoute(lesson.name)),
-  }));
 
 const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
   { label: playing ? 'Pause' : 'Play', isCommon: true, key: 'Space', run: () => void actions.togglePlay() },
@@ -93,7 +84,7 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
   })),
 ];
 
-function clusterItems({ view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+function clusterItems({ view, actions, canAct, tools, links }: PaletteContext): readonly PaletteItem[] {
   const disabled = !canAct;
 
   return [
@@ -139,7 +130,7 @@ function clusterItems({ view, actions, canAct }: PaletteContext): readonly Palet
       words: ['Workers', 'Simulation', 'executor', 'seed'],
       run: () => openDialog('new-cluster'),
     },
-    { label: 'Debug a conflict', isCommon: true, run: () => navigate(DEBUG_CONFLICT_ROUTE) },
+    ...tools,
     { label: 'Compare placement strategies', isCommon: true, run: () => openDialog('placement') },
     { label: 'All settings of this cluster', isCommon: true, run: () => openDialog('settings') },
     {
@@ -149,13 +140,7 @@ function clusterItems({ view, actions, canAct }: PaletteContext): readonly Palet
       run: () => openDialog('share'),
     },
     { label: 'Open a run…', isCommon: true, words: ['import', 'file'], run: () => openDialog('runs') },
-    { label: 'Create or edit a lesson…', run: () => openDialog('make-lesson') },
-    {
-      label: 'Course',
-      isCommon: true,
-      words: ['lessons', 'learn', 'teach', 'homework'],
-      run: () => navigate(COURSE_ROUTE),
-    },
+    ...links,
   ];
 }
 
@@ -184,12 +169,6 @@ function pageItems(): readonly PaletteItem[] {
     { label: 'Help and keyboard shortcuts', isCommon: true, key: '?', run: () => openDialog('help') },
   ];
 }
-
-const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, line }) => ({
-  label: `Exercise: ${title}`,
-  words: [line],
-  run: () => navigate(exerciseRoute(name)),
-}));
 
 /** Wraps right-to-left text in Unicode isolates so that it does not reorder the surrounding text. */
 const isolateRtl = (text: string): string =>

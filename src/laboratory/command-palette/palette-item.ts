@@ -1,19 +1,13 @@
-// The command palette's item type and search ranking.
+// The command palette's context and search ranking.
 
-import type { Lesson } from '#course/lessons/lesson.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import type { Actions } from '../actions/actions';
+import type { PaletteItem } from '../context/products';
 
-export interface PaletteItem {
-  readonly label: string;
-  readonly run: () => void;
-  readonly key?: string;
-  readonly disabled?: boolean;
-  /** Listed before the user has typed. The other items must be searched for. */
-  readonly isCommon?: boolean;
-  /** Additional search keywords. */
-  readonly words?: readonly string[];
+export interface PaletteGroup {
+  readonly title: string;
+  readonly items: readonly PaletteItem[];
 }
 
 export interface PaletteContext {
@@ -23,7 +17,10 @@ export interface PaletteContext {
   readonly canAct: boolean;
   readonly playing: boolean;
   readonly search: string;
-  readonly lessons: readonly Lesson[];
+  /** What the products add: their `paletteTools`, `paletteLinks` and `paletteGroups`. */
+  readonly tools: readonly PaletteItem[];
+  readonly links: readonly PaletteItem[];
+  readonly groups: readonly PaletteGroup[];
 }
 
 /**

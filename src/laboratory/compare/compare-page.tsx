@@ -3,7 +3,6 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
-import { startDesignTask } from '#course/page/state/design-task-source.ts';
 import type { Comparison } from '#simulator/analysis/comparison/comparison.ts';
 import { EXPERIMENTS } from '#simulator/analysis/comparison/experiments.ts';
 import { navigate } from '../browser/address';
@@ -16,6 +15,7 @@ import { FileInput } from '../components/fields';
 import { Logo } from '../components/logo';
 import { Menu } from '../components/menu';
 import { MenuItem } from '../components/menu-item';
+import { useProductList } from '../context/products';
 import { useHeldClock } from '../playback/store';
 import { CLUSTER_ROUTE, experimentRoute, isDesignRoute } from '../state/routes';
 import { labOf, MAIN_RUN, shownRun, useRuns } from '../state/runs';
@@ -41,6 +41,7 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
   const isFromRun = origin !== undefined && origin.activity === undefined && !isDesignRoute(origin.route);
   const backRoute = isFromRun ? origin.route || '#' : CLUSTER_ROUTE;
   const [isSharing, setSharing] = useState(false);
+  const links = useProductList('comparisonLinks');
 
   return (
     <div className="relative flex h-full flex-col">
@@ -50,9 +51,11 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
         </a>
         <h1 className="font-semibold max-sm:sr-only">Compare designs</h1>
         <ScenarioMenu />
-        <Button className="max-md:hidden" onClick={() => comparison && startDesignTask(comparison)}>
-          Set as homework…
-        </Button>
+        {links.map(({ label, open }) => (
+          <Button key={label} className="max-md:hidden" onClick={() => comparison && open(comparison)}>
+            {label}
+          </Button>
+        ))}
         <Button onClick={() => setSharing(true)}>Share</Button>
         <a href={backRoute} className="font-medium whitespace-nowrap text-ink-2 hover:text-ink">
           Back<span className="max-sm:sr-only"> to {isFromRun ? 'the run' : 'my cluster'}</span>

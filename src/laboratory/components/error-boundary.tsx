@@ -4,7 +4,8 @@ import { Component, type ReactNode, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { IS_EMBED } from '../browser/embedding';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
-import { CLUSTER_ROUTE, useRoute } from '../state/routes';
+import { useRoute } from '../context/products';
+import { CLUSTER_ROUTE } from '../state/routes';
 import { labOf, useRuns } from '../state/runs';
 import { Button } from './button';
 import { FailureDialog } from './failure-dialog';
@@ -54,7 +55,7 @@ interface FailureProps extends ErrorBoundaryProps {
 
 function Failure({ name, look = 'panel', message, onRetry, onClose }: FailureProps) {
   useRemovePlaceholder();
-  const isCluster = useRoute().is === 'cluster';
+  const isCluster = useRoute().is !== 'page';
   const { save, saveError } = useSaveRun();
   const [isClosed, setClosed] = useState(false);
   if (isClosed) return null;

@@ -1,33 +1,21 @@
-// The card shown on a first visit: what Ringside is, and three other ways to start than Put.
+// The card shown on a first visit: what Ringside is, and the products' other ways to start than Put.
 
-import { usePreloadedDemo } from '#course/page/lessons/lesson-catalogue.ts';
-import { navigate } from '../browser/address';
+import { useEffect } from 'react';
 import { mayFocusOnArrival } from '../browser/embedding';
 import { Button } from '../components/button';
-import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../state/routes';
+import { useProductList, type WelcomeLink } from '../context/products';
 import { useUiStore } from '../state/ui-store';
 
 /** `compact` is for small screens, where the card goes above or beside the ring. */
 export function WelcomeCard({ compact = false }: { readonly compact?: boolean }) {
-  usePreloadedDemo();
   const choose = useUiStore((ui) => ui.choose);
-  const uses: readonly Use[] = [
-    {
-      label: 'Watch the demo',
-      detail: 'A partition and its repair, in a minute',
-      open: () => navigate(DEMO_ROUTE),
-    },
-    {
-      label: 'Take the course',
-      detail: 'Thirteen short chapters',
-      open: () => navigate(COURSE_ROUTE),
-    },
-    {
-      label: 'Debug a conflict',
-      detail: 'Check your own merge function',
-      open: () => navigate(DEBUG_CONFLICT_ROUTE),
-    },
-  ];
+  const uses = useProductList('welcomeLinks');
+  useEffect(() => {
+    const releases = uses.map(({ preload }) => preload?.());
+    return () => {
+      for (const release of releases) release?.();
+    };
+  }, [uses]);
 
   return (
     <aside
@@ -57,18 +45,12 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
   );
 }
 
-/** A first visit begins at this card, so that the first three presses of Tab reach the ways to start. */
+/** A first visit begins at this card, so that the first presses of Tab reach the ways to start. */
 function takeUnusedFocus(heading: HTMLElement | null): void {
   if (document.activeElement === document.body && mayFocusOnArrival()) heading?.focus({ preventScroll: true });
 }
 
-interface Use {
-  readonly label: string;
-  readonly detail: string;
-  readonly open: () => void;
-}
-
-function UseCaseButton({ label, detail, open }: Use) {
+function UseCaseButton({ label, detail, open }: WelcomeLink) {
   return (
     <button
       type="button"

@@ -1,10 +1,10 @@
-// Renders the open dialog, at most one at a time. Register new dialogs here.
+// Renders the open dialog, at most one at a time. The laboratory's are listed here, and the others in their product's entry.
 
 import { useEffect } from 'react';
-import { withWork } from '#course/page/state/load-work.ts';
 import { lazyComponent } from '../browser/lazy-component';
 import { CommandPalette } from '../command-palette/command-palette';
 import { useViewSelector } from '../context/lab-context';
+import { useProducts } from '../context/products';
 import { ClockAndDiskDialog } from '../faults/clock-and-disk-dialog';
 import { CutLinkDialog } from '../faults/cut-link-dialog';
 import { PartitionDialog } from '../faults/partition-dialog';
@@ -20,12 +20,9 @@ import { NewClusterDialog } from '../settings/new-cluster-dialog';
 import { SettingsDialog } from '../settings/settings-dialog';
 import { ShareDialog } from '../sharing/share-dialog';
 import { SlidesDialog } from '../slides/slides-dialog';
-import { type Dialog, useUiStore } from '../state/ui-store';
+import { type Dialog, type LabDialog, useUiStore } from '../state/ui-store';
 
 const ImportDialog = lazyComponent(async () => (await import('../file-import/import-dialog')).ImportDialog);
-const LessonEditorDialog = lazyComponent(
-  async () => (await withWork(import('#course/page/lesson-editor/lesson-editor-dialog.tsx'))).LessonEditorDialog,
-);
 
 /** The dialogs that need only `onClose`. */
 const DIALOGS = {
@@ -40,16 +37,23 @@ const DIALOGS = {
   glossary: GlossaryDialog,
   'what-if': CalculatorDialog,
   placement: PlacementDialog,
-  'make-lesson': LessonEditorDialog,
   resolve: ResolveDialog,
 };
+
+const isLabDialog = (dialog: Dialog): dialog is LabDialog => !dialog.includes('/');
 
 /** `onClose` is undefined while no dialog is open. */
 export function DialogHost({ onClose }: { readonly onClose: (() => void) | undefined }) {
   useDeselectRemovedNode();
+  const products = useProducts();
   const dialog = useUiStore((ui) => ui.dialog);
   const node = useUiStore((ui) => ui.selectedNode);
   if (dialog === undefined || onClose === undefined) return null;
+
+  const OfProduct = products.map(({ dialogs }) => dialogs?.[dialog]).find((found) => found !== undefined);
+  if (OfProduct !== undefined) return <OfProduct onClose={onClose} />;
+  if (!isLabDialog(dialog)) return null;
+
   switch (dialog) {
     case 'share':
       return <ShareDialog slidesDialog={(run) => <SlidesDialog run={run} onClose={onClose} />} onClose={onClose} />;

@@ -9,7 +9,7 @@ import { isLessonFinished } from '#course/page/session/active-lesson.ts';
 import { shownExerciseOf, shownLessonOf } from '#course/page/session/session.ts';
 import { useSession } from '#course/page/session/store.ts';
 import { useTeaching } from '#course/page/state/teaching.ts';
-import { currentHash, onHashChange } from '../browser/address';
+import { onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
@@ -24,9 +24,9 @@ import { StagePanel } from '../layout/stage-panel';
 import { PlainPlayer } from '../player/player';
 import { useScreen } from '../screen/use-screen';
 import { historyOf, useUndoState } from '../state/action-history';
-import { parseDialogRoute } from '../state/routes';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
+import { dialogFromUrl } from '../state/view-history';
 import { StatusBanner } from '../top-bar/status-banner';
 import { TopBar } from '../top-bar/top-bar';
 import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
@@ -133,7 +133,7 @@ function useLargeType(enabled: boolean): void {
 function useDialogRoute(): void {
   useEffect(() => {
     const openRoutedDialog = (): void => {
-      const dialog = parseDialogRoute(currentHash());
+      const dialog = dialogFromUrl();
       if (dialog !== undefined) useUiStore.getState().choose({ dialog });
     };
     openRoutedDialog();

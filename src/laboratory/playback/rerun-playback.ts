@@ -7,6 +7,7 @@ import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { SETTLED_AFTER_US } from '#simulator/lab/browser-session/replay-progress.ts';
 import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
 import { currentHash } from '../browser/address';
+import { isRunRoute } from '../state/routes';
 import { type Runs, replayProgressOf, useRuns } from '../state/runs';
 import { useUiStore, type ViewPosition } from '../state/ui-store';
 import { playbackOf } from './store';
@@ -32,7 +33,7 @@ export function useTakeOverTitle(): string {
 const useIsFirstAddress = create<boolean>()(() => true);
 
 /** True if the page was loaded at the link of a run, until `stopAwaitingRun` is called. */
-export const useAwaitsLinkedRun = (): boolean => useIsFirstAddress() && currentHash().startsWith('#run=');
+export const useAwaitsLinkedRun = (): boolean => useIsFirstAddress() && isRunRoute(currentHash());
 
 /** Reports that the page's first address has opened or failed to, or that the user has left it. */
 export const stopAwaitingRun = (): void => useIsFirstAddress.setState(false);

@@ -2,13 +2,11 @@
 // reads every reachable replica.
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
-import { debuggedResult, forgetDebuggedResult } from '#debugger/page/cluster-conflict.ts';
 import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import { returnedVersions } from '#simulator/trace/events/response-values.ts';
 import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { actorNotes } from '#simulator/trace/text/shared-text.ts';
-import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { TextArea } from '../components/fields';
@@ -30,7 +28,30 @@ const TYPES = [
   { value: 'bytes', label: 'bytes' },
 ] as const;
 
-export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
+/** The siblings that the dialog has read. `ids` includes the tombstones, after the versions that have `values`. */
+interface ReadSiblings {
+  readonly lab: ObservableLab;
+  readonly key: string;
+  readonly ids: readonly string[];
+  readonly values: readonly PlainValue[];
+  readonly ancestry: SiblingAncestry | undefined;
+}
+
+/** The value that a merge function returned, or why there is none to store. Undefined deletes the key. */
+export type MergeToolResult = { readonly value: PlainValue | undefined } | { readonly problem: string };
+
+/** A product in which the user runs their own merge function on the siblings. */
+export interface MergeTool {
+  /** The text of the button that calls `open`. */
+  readonly label: string;
+  readonly open: (siblings: ReadSiblings) => void;
+  /** Returns undefined if the user has not run a function on this key. */
+  readonly resultFor: (siblings: ReadSiblings) => MergeToolResult | undefined;
+  /** Is called when the conflict is resolved. */
+  readonly forgetResult: () => void;
+}
+
+export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; readonly onClose: () => void }) {
   const keyName = useUiStore((ui) => ui.selectedKey) ?? '';
   const name = useUiStore((ui) => ui.client);
   const lab = useLab();
@@ -58,8 +79,9 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
     (a, b) => Number(a.value === undefined) - Number(b.value === undefined),
   );
   const ids = versions.map(({ dot }) => versionId(dot));
-  const debugged = debuggedResult(lab, keyName, ids, siblings ?? []);
-  const ofFunction = debugged !== undefined && 'value' in debugged ? debugged.value : undefined;
+  const readSiblings = { lab, key: keyName, ids, values: siblings ?? [], ancestry };
+  const toolResult = tool?.resultFor(readSiblings);
+  const ofFunction = toolResult !== undefined && 'value' in toolResult ? toolResult.value : undefined;
   const suggestion = ofFunction === undefined ? (proposal.threeWay ?? proposal.union) : ofFunction;
   const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
   const value = parseValueInput(merged.text, merged.type);
@@ -67,12 +89,12 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
   const context = response?.context === undefined ? {} : { context: response.context };
   const closeAndPut = (chosen: PlainValue) => {
     onClose();
-    forgetDebuggedResult();
+    tool?.forgetResult();
     void actions.put(name, keyName, chosen, context);
   };
   const closeAndDeleteKey = () => {
     onClose();
-    forgetDebuggedResult();
+    tool?.forgetResult();
     void actions.remove(name, keyName, context);
   };
 
@@ -123,10 +145,10 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 onEdit={(sibling) => setEdited(toValueInput(sibling))}
                 onKeep={closeAndPut}
               />
-              {debugged !== undefined && ofFunction === undefined && (
+              {toolResult !== undefined && ofFunction === undefined && (
                 <p role="status">
-                  {'problem' in debugged
-                    ? `${debugged.problem}, so your function’s result is not filled in.`
+                  {'problem' in toolResult
+                    ? `${toolResult.problem}, so your function’s result is not filled in.`
                     : 'Your merge function deletes the key.'}
                 </p>
               )}
@@ -139,7 +161,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 other={alternativeProposal(proposal)}
                 onChange={setEdited}
               />
-              <DebugButton keyName={keyName} siblings={siblings} ids={ids} ancestry={ancestry} />
+              {tool !== undefined && <ToolButton tool={tool} siblings={readSiblings} />}
             </>
           )}
           {unseenWarning !== undefined && (
@@ -157,27 +179,14 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-interface DebugButtonProps {
-  readonly keyName: string;
-  readonly siblings: readonly PlainValue[];
-  readonly ids: readonly string[];
-  readonly ancestry: SiblingAncestry | undefined;
-}
-
 /** Shows nothing for binary siblings, which a merge function cannot take. */
-function DebugButton({ keyName, siblings, ids, ancestry }: DebugButtonProps) {
-  const lab = useLab();
-  const canDebug = useShows('debug-button');
-  if (!canDebug || siblings.some((sibling) => sibling instanceof Uint8Array)) return null;
+function ToolButton({ tool, siblings }: { readonly tool: MergeTool; readonly siblings: ReadSiblings }) {
+  const isShown = useShows('debug-button');
+  if (!isShown || siblings.values.some((value) => value instanceof Uint8Array)) return null;
 
-  const debug = () =>
-    withChunkRetry(() => import('#debugger/page/open-siblings.ts')).then(
-      ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry), ids),
-      reportUnlessCancelled,
-    );
   return (
-    <Button data-testid="debug-siblings" onClick={() => void debug()}>
-      Debug this conflict
+    <Button data-testid="debug-siblings" onClick={() => tool.open(siblings)}>
+      {tool.label}
     </Button>
   );
 }

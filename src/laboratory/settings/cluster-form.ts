@@ -2,6 +2,7 @@
 import { pageTokensPerNode } from '#simulator/lab/settings/page-tokens.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import type { ConfigInput } from '../context/page-context';
+import type { MergeCode } from '../context/products';
 import { datacenterNames } from '../selectors/datacenters';
 import { type Setting, settingValue } from './setting';
 import { REPLICAS_PREFIX, settingGroupsFor } from './settings-catalogue';
@@ -40,8 +41,6 @@ const settingsForDatacenters = (datacenters: readonly string[]) =>
 
 export const datacentersInForm = (values: FormValues): readonly string[] =>
   Object.keys(values).flatMap((name) => (name.startsWith(REPLICAS_PREFIX) ? name.slice(REPLICAS_PREFIX.length) : []));
-
-type MergeCode = Pick<Settings, 'mergeFunction' | 'mergeCall' | 'mergeImports'>;
 
 /** The form has no field for the imports. It carries them as JSON text, so that a new cluster keeps them. */
 export const mergeCodeFormValues = ({ mergeFunction = '', mergeCall = '', mergeImports }: MergeCode) => ({

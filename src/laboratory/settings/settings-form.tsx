@@ -1,12 +1,12 @@
 // The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
 
-import { type ReactNode, useEffect, useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import { MAX_CLUSTER_NODES } from '#base/cluster-size.ts';
-import { storedMergeFunction, useMergeFunctionDraft } from '#debugger/page/merge-function-draft.ts';
 import type { SettingsCheck } from '#simulator/lab/settings/validate-settings.ts';
 import { Button } from '../components/button';
 import { Input, Select, TextArea } from '../components/fields';
 import { Heading } from '../components/heading';
+import { type MergeCode, useProducts } from '../context/products';
 import {
   type ClusterForm,
   datacentersInForm,
@@ -218,15 +218,18 @@ interface MergeFunctionFieldProps {
   readonly onChange: (changed: FormValues) => void;
 }
 
+const useNoMergeCode = (): MergeCode => ({});
+
 /** Input for a custom merge function, shown only when `conflicts` is `merge`. */
 function MergeFunctionField({ values, onChange }: MergeFunctionFieldProps) {
   const id = useId();
-  const { text: draft, options } = useMergeFunctionDraft();
-  useEffect(() => void storedMergeFunction.load(), []);
+  const { useMergeCode = useNoMergeCode } = useProducts().find((product) => 'useMergeCode' in product) ?? {};
+  const code = useMergeCode();
+  const draft = code.mergeFunction;
   const text = String(values.mergeFunction ?? '');
   if (values.conflicts !== 'merge') return null;
 
-  const applyDraft = () => onChange(mergeCodeFormValues({ mergeFunction: draft, ...options }));
+  const applyDraft = () => onChange(mergeCodeFormValues(code));
   return (
     <div className="col-span-full">
       <label htmlFor={id} className="mb-1 block">

@@ -6,6 +6,7 @@ import { LessonShareDialog } from '#course/page/lessons/lesson-share-dialog.tsx'
 import { isBuiltInLesson } from '#course/page/session/active-lesson.ts';
 import { shownExerciseOf, shownLessonOf } from '#course/page/session/session.ts';
 import { useSession } from '#course/page/session/store.ts';
+import { LESSON_EDITOR } from '#course/page/state/routes.ts';
 import { type Run, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
 import { saveRun } from '#simulator/lab/runs/saved-runs.ts';
 import { pageUrl } from '../browser/address';
@@ -16,6 +17,7 @@ import { DialogFrame } from '../components/dialog-frame';
 import { Input, Labelled, Select } from '../components/fields';
 import { SegmentedControl } from '../components/segmented-control';
 import { useViewSelector } from '../context/lab-context';
+import { useProductList } from '../context/products';
 import { useNarration } from '../context/use-narration';
 import { clockText } from '../format/numbers';
 import { SaveImageButtons } from '../image-export/save-image-buttons';
@@ -47,7 +49,7 @@ export function ShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
       <Button look="link" className="mr-auto" onClick={() => setWantsRun(true)}>
         Share only the run
       </Button>
-      <Button onClick={() => openDialog('make-lesson')}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
+      <Button onClick={() => openDialog(LESSON_EDITOR)}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
     </LessonShareDialog>
   );
 }
@@ -121,6 +123,7 @@ function SharedRunDialog({
   const [wantsSlides, setWantsSlides] = useState(false);
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
   const isOwnRun = useScreen(({ shows }) => shows.mechanisms) && !isLesson; // not in the course or an embed
+  const shareLinks = useProductList('shareLinks');
   const [format, setFormat] = useState<'link' | 'embed'>('link');
   const [typed, setTyped] = useState('');
   const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
@@ -189,15 +192,16 @@ function SharedRunDialog({
             </div>
           </>
         )}
-        {isOwnRun && (
-          <p className="text-ink-2">
-            To put your own words on each step,{' '}
-            <Button look="link" onClick={() => openDialog('make-lesson')}>
-              make a lesson of this run
-            </Button>
-            .
-          </p>
-        )}
+        {isOwnRun &&
+          shareLinks.map(({ lead, label, open }) => (
+            <p key={label} className="text-ink-2">
+              {lead}{' '}
+              <Button look="link" onClick={open}>
+                {label}
+              </Button>
+              .
+            </p>
+          ))}
       </div>
     </DialogFrame>
   );

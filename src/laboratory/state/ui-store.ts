@@ -52,8 +52,8 @@ export type Question = ({ readonly request: RequestId } | { readonly key: string
   readonly until?: number | undefined;
 };
 
-/** Dialog ids. A dialog about a node, such as 'remove-node', applies to the selected node. */
-export type Dialog =
+/** The laboratory's dialogs. A dialog about a node, such as 'remove-node', applies to the selected node. */
+export type LabDialog =
   | 'help'
   | 'palette'
   | 'settings'
@@ -70,8 +70,10 @@ export type Dialog =
   | 'conditions'
   | 'placement'
   | 'what-if'
-  | 'glossary'
-  | 'make-lesson';
+  | 'glossary';
+
+/** The id of another product's dialog is `product/name`. */
+export type Dialog = LabDialog | `${string}/${string}`;
 
 const preferencesSchema = z.object({
   theme: z.enum(['system', 'light', 'dark']),

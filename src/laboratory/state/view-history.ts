@@ -5,14 +5,17 @@ import { z } from 'zod';
 import { parseStage } from '#base/view-names.ts';
 import { setBounded } from '#simulator/trace/views/bounded.ts';
 import { currentHash, entryState, onEntryChange, traverse, writeEntry } from '../browser/address';
-import { CLUSTER_ROUTE, dialogRoute, parseDialogRoute, parseStageRoute, stageRoute } from './routes';
+import { CLUSTER_ROUTE, dialogRoute, parsePlainRoute, stageRoute } from './routes';
 import { MAIN_RUN, rootRunId, shownRun, useRuns } from './runs';
 import { type Dialog, type UiState, useUiStore } from './ui-store';
 
 /** History does not reopen these: the palette only leads to other views, and Resolve sends a read when it opens. */
 const TRANSIENT_DIALOGS: readonly (Dialog | undefined)[] = ['palette', 'resolve'];
 
-const dialogFromUrl = (): Dialog | undefined => parseDialogRoute(currentHash());
+export function dialogFromUrl(): Dialog | undefined {
+  const route = parsePlainRoute(currentHash());
+  return route.is === 'dialog' ? route.dialog : undefined;
+}
 
 const entrySchema = z.object({
   id: z.string(),
@@ -53,11 +56,12 @@ export function withoutHistoryEntry(change: () => void): void {
 function addressOf(): string {
   const { stage, dialog } = useUiStore.getState();
   const hash = currentHash();
-  const isMainAddress = ['', CLUSTER_ROUTE].includes(hash) || (parseStageRoute(hash) ?? dialogFromUrl()) !== undefined;
+  const { is } = parsePlainRoute(hash);
+  const isMainAddress = ['', CLUSTER_ROUTE].includes(hash) || is === 'stage' || is === 'dialog';
   if (!isMainAddress) return hash;
   const routed = dialogRoute(dialog);
   if (routed !== undefined) return routed;
-  if (useRuns.getState().shown !== MAIN_RUN) return dialogFromUrl() === undefined ? hash : '';
+  if (useRuns.getState().shown !== MAIN_RUN) return is === 'dialog' ? '' : hash;
   return stage === 'ring' ? (hash === CLUSTER_ROUTE ? hash : '') : stageRoute(stage);
 }
 

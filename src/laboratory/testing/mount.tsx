@@ -18,6 +18,7 @@ import { replaceHash } from '../browser/address';
 import { firstPaint, markFirstPaint } from '../browser/lazy-component';
 import { LabProvider } from '../context/lab-context';
 import { type ConfigInput, type Page, PageContext } from '../context/page-context';
+import { type Product, ProductsContext } from '../context/products';
 import { currentChoices } from '../context/use-narration';
 import { ViewControlsContext } from '../context/view-controls';
 import { FEATURE_CONTROLS } from '../page/feature-controls';
@@ -29,6 +30,7 @@ import { labOf, setMainLab, useRuns } from '../state/runs';
 import { type UiState, useUiStore } from '../state/ui-store';
 import { viewAt } from '../state/view-at';
 import { Narration } from '../story/narration';
+import { PLACEHOLDER_PRODUCT } from './placeholder-product';
 import { resetStores } from './resettable-stores';
 import { findClippedTexts, findEscapedTexts, findOverlappingTexts, recordCanvasTexts } from './text-checks';
 import '../theme.css';
@@ -44,6 +46,8 @@ export interface MountOptions {
   readonly size?: Size;
   /** The user's choices, such as `theme`, `stage`, `selectedKey` and `viewPosition`. */
   readonly ui?: Partial<UiState>;
+  /** Default: one that only has links, so that the top bar and the welcome card have their usual size. */
+  readonly products?: readonly Product[];
   /** Computes captions for a component that does not contain the page's narration. */
   readonly isNarrated?: boolean;
   /** Enables animations. By default the browser prefers reduced motion. */
@@ -52,6 +56,7 @@ export interface MountOptions {
 
 const OVERLAYS = '[role=dialog], [role=menu], [role=tooltip], [data-sonner-toast]';
 const MAX_CAPTIONS = 100;
+const DEFAULT_PRODUCTS = [PLACEHOLDER_PRODUCT];
 
 const PAGE: Page = {
   watching: false,
@@ -131,7 +136,7 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
   root = createRoot(container, { onCaughtError: (thrown) => void renderErrors.push(thrown) });
   flushSync(() =>
     root?.render(
-      <Providers>
+      <Providers products={options.products ?? DEFAULT_PRODUCTS}>
         {component}
         {isNarrated && <Narration />}
       </Providers>,
@@ -141,15 +146,17 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
   return lab;
 }
 
-function Providers({ children }: { readonly children: ReactNode }) {
+function Providers({ products, children }: { readonly products: readonly Product[]; readonly children: ReactNode }) {
   const theme = useAppearance();
   const lab = useRuns(({ shown }) => labOf(shown));
 
   return (
     <ViewControlsContext value={FEATURE_CONTROLS}>
       <PageContext value={PAGE}>
-        {lab !== undefined && <LabProvider lab={lab}>{children}</LabProvider>}
-        <PageToaster theme={theme} hasStage />
+        <ProductsContext value={products}>
+          {lab !== undefined && <LabProvider lab={lab}>{children}</LabProvider>}
+          <PageToaster theme={theme} hasStage />
+        </ProductsContext>
       </PageContext>
     </ViewControlsContext>
   );

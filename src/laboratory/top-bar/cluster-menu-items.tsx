@@ -3,20 +3,30 @@
 import { navigate } from '../browser/address';
 import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
 import { useActions } from '../context/lab-context';
+import { type ProductLink, useProductList } from '../context/products';
 import { useAllows } from '../screen/use-screen';
-import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../state/routes';
+import { COMPARE_ROUTE } from '../state/routes';
 import { type Dialog, openDialog } from '../state/ui-store';
 
 export interface ClusterMenuProps {
-  /** On a phone, the menu also has the demo and the help. */
+  /** On a phone, the menu also has the help and the products' `phoneMenuLinks`. */
   readonly compact: boolean;
-  /** Whether the menu has Course and Share, in place of the top bar. */
+  /** Whether the menu has Share and the products' `topBarLinks`, in place of the top bar. */
   readonly hasPages: boolean;
 }
+
+const linkItem = ({ label, open }: ProductLink) => (
+  <MenuItem key={label} onSelect={open}>
+    {label}
+  </MenuItem>
+);
 
 export function ClusterMenuItems({ compact, hasPages }: ClusterMenuProps) {
   const { loadSamples } = useActions();
   const mayChangeRing = useAllows('ring');
+  const topBarLinks = useProductList('topBarLinks');
+  const menuLinks = useProductList('clusterMenuLinks');
+  const phoneLinks = useProductList('phoneMenuLinks');
 
   const createDialogOpener = (dialog: Dialog) => () => openDialog(dialog);
 
@@ -33,13 +43,13 @@ export function ClusterMenuItems({ compact, hasPages }: ClusterMenuProps) {
       <MenuItem onSelect={() => navigate(COMPARE_ROUTE)}>Compare designs</MenuItem>
       {hasPages && (
         <>
-          <MenuItem onSelect={() => navigate(COURSE_ROUTE)}>Course</MenuItem>
+          {topBarLinks.map(linkItem)}
           <MenuItem onSelect={createDialogOpener('share')}>Share…</MenuItem>
         </>
       )}
-      <MenuItem onSelect={() => navigate(DEBUG_CONFLICT_ROUTE)}>Debug a conflict</MenuItem>
+      {menuLinks.map(linkItem)}
       <hr className="my-1 border-line" />
-      {compact && <MenuItem onSelect={() => navigate(DEMO_ROUTE)}>Watch the demo</MenuItem>}
+      {compact && phoneLinks.map(linkItem)}
       <MenuItem onSelect={createDialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>

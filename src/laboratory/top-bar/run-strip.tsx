@@ -12,11 +12,12 @@ import { navigate } from '../browser/address';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
 import { useActions } from '../context/lab-context';
+import { useProductList } from '../context/products';
 import { clockText } from '../format/numbers';
 import { useReplay, useTakeOverTitle } from '../playback/rerun-playback';
 import { closeSafely } from '../saved-runs/close-and-reopen';
 import { useShows } from '../screen/use-screen';
-import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../state/routes';
+import { backRouteOf, isDesignRoute, isRunRoute, LAST_COMPARISON_ROUTE } from '../state/routes';
 import {
   changeRun,
   type Fork,
@@ -113,6 +114,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const whyUnsaved = useRuns((state) => unsavedReason(run, state));
   const isSaved = run.record !== undefined && whyUnsaved === undefined;
   const hasOwnCluster = useRuns(hasUsedOwnCluster);
+  const conclusionLinks = useProductList('conclusionLinks');
 
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
@@ -161,9 +163,11 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
       {run.mergeConclusion !== undefined && (
         <p className="basis-full wrap-anywhere">
           {run.mergeConclusion}{' '}
-          <a href={DEBUG_CONFLICT_ROUTE} className="font-medium whitespace-nowrap text-accent underline">
-            Back to the debugger
-          </a>
+          {conclusionLinks.map(({ label, hash }) => (
+            <a key={hash} href={hash} className="font-medium whitespace-nowrap text-accent underline">
+              {label}
+            </a>
+          ))}
         </p>
       )}
       {whyUnsaved !== undefined && <p className="basis-full text-bad">Not saved. {whyUnsaved}</p>}
@@ -188,7 +192,7 @@ function BackButton({ run }: { readonly run: OpenRun }) {
   const { answer } = run.origin;
   const page = run.origin.page ?? designPageOf(run.route);
   const from = useRuns((runs) => originRun(runs, run));
-  const isNewcomer = !useRuns(hasUsedOwnCluster) && run.route.startsWith('#run=');
+  const isNewcomer = !useRuns(hasUsedOwnCluster) && isRunRoute(run.route);
   if (run.mergeConclusion !== undefined || from?.activity === 'lesson') return null; // they have their own
   if (isNewcomer && run.source.shown?.fromStart) return null; // Take over is how they try it
 
@@ -208,7 +212,7 @@ function BackButton({ run }: { readonly run: OpenRun }) {
 
 function designPageOf(route: string): Origin['page'] {
   if (!isDesignRoute(route)) return undefined;
-  const task = parseBackRoute(route)?.hash;
+  const task = backRouteOf(route);
   return task === undefined
     ? { hash: LAST_COMPARISON_ROUTE, name: 'the comparison' }
     : { hash: task, name: 'the task' };

@@ -4,19 +4,18 @@ import { ChevronDown, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { useShallow } from 'zustand/shallow';
 import { parseStage, STAGE_NAMES, type Stage } from '#base/view-names.ts';
-import { navigate } from '../browser/address';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
 import { Logo } from '../components/logo';
 import { Menu } from '../components/menu';
 import { MenuItem } from '../components/menu-item';
+import { useProductList } from '../context/products';
 import { useNarration } from '../context/use-narration';
 import { GuaranteeSlot } from '../guarantees/guarantee-slot';
 import type { ScreenSize } from '../screen/screen';
 import { useScreen, useShows } from '../screen/use-screen';
 import { SettingsChip } from '../settings/settings-chip';
-import { COURSE_ROUTE } from '../state/routes';
 import { openDialog, showTab, useUiStore } from '../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 import type { ClusterMenuProps } from './cluster-menu-items';
@@ -27,6 +26,7 @@ const QuorumSteppers = prefetchedComponent(
 
 export function TopBar({ screen }: { readonly screen: ScreenSize }) {
   const shows = useScreen(useShallow((each) => each.shows));
+  const links = useProductList('topBarLinks');
   const isSimplified = !shows['secondary-controls'];
   const isPhone = screen === 'phone';
   const isDesk = screen === 'desk';
@@ -57,9 +57,11 @@ export function TopBar({ screen }: { readonly screen: ScreenSize }) {
       <ClusterMenu compact={isPhone} hasPages={!shows['page-buttons']} />
       {shows['page-buttons'] && (
         <>
-          <Button size="narrow" onClick={() => navigate(COURSE_ROUTE)}>
-            Course
-          </Button>
+          {links.map(({ label, open }) => (
+            <Button key={label} size="narrow" onClick={open}>
+              {label}
+            </Button>
+          ))}
           <Button size="narrow" onClick={() => openDialog('share')}>
             Share
           </Button>

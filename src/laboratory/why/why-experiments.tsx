@@ -17,7 +17,7 @@ import { Button } from '../components/button';
 import { GlossaryText } from '../components/glossary-text';
 import { useLab } from '../context/lab-context';
 import { useShows } from '../screen/use-screen';
-import { isDesignRoute, parseBackRoute } from '../state/routes';
+import { backRouteOf, isDesignRoute } from '../state/routes';
 import { type Runs, rootRunId, useRuns } from '../state/runs';
 import { QuorumTable } from './quorum-table';
 import { WhySummary } from './why-summary';
@@ -26,9 +26,7 @@ import { WhyVersions } from './why-versions';
 /** A remedy would give away the answer to an exercise or a design task. */
 function showsTask({ runs, shown }: Runs): boolean {
   const { activity, route = '' } = runs.find(({ id }) => id === rootRunId(shown)) ?? {};
-  return (
-    activity === 'exercise' || activity === 'coding' || (isDesignRoute(route) && parseBackRoute(route) !== undefined)
-  );
+  return activity === 'exercise' || activity === 'coding' || (isDesignRoute(route) && backRouteOf(route) !== undefined);
 }
 
 const jobFor = (question: Question): Job<Findings> => ({

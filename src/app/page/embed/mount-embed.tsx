@@ -7,9 +7,11 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { ProductsContext } from '#laboratory/context/products.ts';
 import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
 import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { PRODUCTS } from '../products';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
 import { trackVisibility } from './visibility';
@@ -26,14 +28,14 @@ export function mountEmbed(root: HTMLElement): void {
   // The browser does not reload an iframe when only the fragment of its `src` changes.
   onHashChange(reloadPage);
   createRoot(root).render(
-    <>
+    <ProductsContext value={PRODUCTS}>
       <style>{styles}</style>
       <ErrorBoundary name="Ringside" look="page">
         <ViewControlsContext value={FEATURE_CONTROLS}>
           <EmbedApp hash={currentHash()} />
         </ViewControlsContext>
       </ErrorBoundary>
-    </>,
+    </ProductsContext>,
   );
 }
 

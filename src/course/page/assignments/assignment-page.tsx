@@ -15,7 +15,6 @@ import { ArrivalHeading } from '#laboratory/components/arrival-heading.tsx';
 import { Button } from '#laboratory/components/button.tsx';
 import { FileButton, Input } from '#laboratory/components/fields.tsx';
 import { LoadingPage } from '#laboratory/components/loading-page.tsx';
-import { assignmentRoute, designTaskRoute } from '#laboratory/state/routes.ts';
 import { isEqual, useFailedSaves } from '#laboratory/state/work-document.ts';
 import { type Assignment, itemKey, sumPoints } from '../../assignments/assignment';
 import { parseAssignmentLink } from '../../assignments/assignment-file';
@@ -31,6 +30,7 @@ import {
   storedStudents,
   useOwner,
 } from '../state/enrolments';
+import { assignmentRoute, designTaskRoute } from '../state/routes';
 import { type Answer, type Identity, nextQuestion, type Question } from './identity';
 import { IdentityQuestion } from './identity-question';
 import { itemProgress, pageOf } from './item-pages';

@@ -13,7 +13,6 @@ import { FrameNotice } from '#laboratory/components/frame-notice.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
 import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
-import { GRADING_ROUTE } from '#laboratory/state/routes.ts';
 import { randomId } from '#laboratory/state/work-document.ts';
 import { allowedTries, problemOfRound, withholdsAnswers } from '../../assignments/assigned-problem';
 import {
@@ -42,6 +41,7 @@ import { DesignTaskDialog } from '../design-tasks/design-task-dialog';
 import { ProblemDialog } from '../problems/problem-dialog';
 import { Worksheet } from '../problems/worksheet';
 import { clearTaskSource, useTaskSource } from '../state/design-task-source';
+import { GRADING_ROUTE } from '../state/routes';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, replaceDraft, storedDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';

@@ -9,7 +9,7 @@ import { openInLaboratory, runShowing, type Target } from '#laboratory/compare/o
 import type { Results } from '#laboratory/compare/use-results.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { Labelled, Select, TextArea } from '#laboratory/components/fields.tsx';
-import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '#laboratory/state/routes.ts';
+import { DESIGN_ROUTE, withBackRoute } from '#laboratory/state/routes.ts';
 import { WhyRows } from '#laboratory/views/why/why-rows.tsx';
 import type { Scenario } from '#simulator/analysis/comparison/comparison.ts';
 import { isSame } from '#simulator/analysis/comparison/designs.ts';
@@ -36,6 +36,7 @@ import { useDesignRuns } from '../designs/use-design-runs';
 import { SaveFailure } from '../items/save-failure';
 import { StudentName } from '../items/student-name';
 import { findEnrolment, useEnrolment } from '../state/enrolments';
+import { assignmentRoute } from '../state/routes';
 import { useWork } from '../state/work-store';
 import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 

@@ -1,10 +1,10 @@
 // Reads the hint policy from the assignment stored in this browser, not from the URL, which a student can edit.
 
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import { type Assignment, hintParameter, isTaskItem, studentTaskLink } from '../../assignments/assignment';
 import { parseAssignmentLink } from '../../assignments/assignment-file';
 import { requireTask, type Task } from '../../grading/task';
 import { findEnrolment } from '../state/enrolments';
+import { assignmentRoute } from '../state/routes';
 
 function storedAssignment(id: string): { readonly assignment: Assignment; readonly studentId: string } | undefined {
   const enrolment = findEnrolment(id);

@@ -1,13 +1,6 @@
 // For each kind of item in an assignment: the page on which a student works, and where this browser keeps the work.
 
-import {
-  assignmentRoute,
-  codingRoute,
-  designTaskRoute,
-  lessonRoute,
-  problemRoute,
-  withBackRoute,
-} from '#laboratory/state/routes.ts';
+import { withBackRoute } from '#laboratory/state/routes.ts';
 import { encodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { withholdsPoints } from '../../assignments/assigned-problem';
 import {
@@ -36,6 +29,7 @@ import { parseResultFile } from '../../grading/result-file';
 import { addDesignWork, designDocuments, readDesignWork } from '../designs/design-work';
 import { addProblemWork, triesDocument } from '../problems/problem-work';
 import { assignedLessonName, NO_PROGRESS, storedProgress } from '../state/course-progress';
+import { assignmentRoute, codingRoute, designTaskRoute, lessonRoute, problemRoute } from '../state/routes';
 import { codeDocuments, type Owned, variantDocument } from '../state/work-store';
 
 interface Progress {

@@ -2,7 +2,7 @@
 
 import { cloneElement, type DragEvent, type ReactElement, type ReactNode, useId } from 'react';
 import { PageHeader } from '#laboratory/components/page-header.tsx';
-import { COURSE_ROUTE } from '#laboratory/state/routes.ts';
+import { COURSE_ROUTE } from '../state/routes';
 
 export const PANEL_CLASS = 'space-y-3 rounded-xl border border-line bg-panel p-4';
 export const HEADING_CLASS = 'text-[0.9375rem] font-semibold';

@@ -1,7 +1,6 @@
 // Enrols a student, and moves their work between this browser and a submission file, and to a corrected id.
 
 import { toast } from '#laboratory/browser/toast.ts';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import { type Assignment, CATALOGUE, currentItemName, type Item, itemKey } from '../../assignments/assignment';
 import { assignmentLink, parseAssignmentLink } from '../../assignments/assignment-file';
 import { withFormerIds } from '../../assignments/item-work';
@@ -27,6 +26,7 @@ import {
   useOwner,
 } from '../state/enrolments';
 import { STUDENT_TOAST } from '../state/history-student';
+import { assignmentRoute } from '../state/routes';
 import { storedProblems } from '../state/solved-problems';
 import { type Owned, practiceDocument } from '../state/work-store';
 import { type Answer, findNamedOwner, newOwner } from './identity';

@@ -3,11 +3,11 @@
 
 import type { ReactNode } from 'react';
 import { PageHeader } from '#laboratory/components/page-header.tsx';
-import { assignmentRoute, COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { findCodingExercise } from '../../content/coding';
 import { hiddenHintsFor } from '../assignments/hint-policy';
 import { StudentName } from '../items/student-name';
 import { findEnrolment, useEnrolment, useOwner } from '../state/enrolments';
+import { assignmentRoute, COURSE_ROUTE } from '../state/routes';
 import { CodingWorkspace } from './coding-workspace';
 
 interface CodingPageProps {

@@ -8,11 +8,11 @@ import { CheckboxGroup, Select } from '#laboratory/components/fields.tsx';
 import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
 import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
-import { BUILDER_ROUTE } from '#laboratory/state/routes.ts';
 import { EXERCISES } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
 import { ACTIONS, type Action } from '../../exercises/exercise';
 import { HIDEABLE, type Hidden, parseTaskLink, requireTask, settingsOf, type Task, taskLink } from '../../grading/task';
+import { BUILDER_ROUTE } from '../state/routes';
 
 const QUORUM = ['n', 'r', 'w'] as const;
 const COUNTS = ['1', '2', '3', '4', '5'].map((count) => ({ value: count, label: count }));

@@ -11,7 +11,6 @@ import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-con
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import { formOf } from '#laboratory/state/clients.ts';
 import { openRun } from '#laboratory/state/open-run.ts';
-import { assignmentRoute, COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { closeRun, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { chapterOfExercise, fallbackNote } from '../../content/lessons/exercise-path';
@@ -25,6 +24,7 @@ import type { OpenExercise, Solution } from '../session/open-exercise';
 import { shownExerciseOf } from '../session/session';
 import { useSession } from '../session/store';
 import { storedStudents } from '../state/enrolments';
+import { assignmentRoute, COURSE_ROUTE } from '../state/routes';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork } from './check-work';
 import { HandInOrReturnLink } from './hand-in-form';

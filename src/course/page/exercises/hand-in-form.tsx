@@ -9,11 +9,11 @@ import { Button } from '#laboratory/components/button.tsx';
 import { Input } from '#laboratory/components/fields.tsx';
 import { toFileName } from '#laboratory/format/file-name.ts';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import type { StudentWork } from '../../grading/attempt';
 import type { Grade } from '../../grading/grading';
 import { resultFileText } from '../../grading/result-file';
 import { SaveFailure } from '../items/save-failure';
+import { assignmentRoute } from '../state/routes';
 
 const ChapterLinks = lazyComponent(async () => (await import('../items/chapter-links')).ChapterLinks);
 

@@ -4,7 +4,6 @@ import { redirect } from '#laboratory/browser/address.ts';
 import { startPlaying } from '#laboratory/playback/store.ts';
 import { selectKeyAndFillForm } from '#laboratory/state/clients.ts';
 import { openRuns } from '#laboratory/state/open-run.ts';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
@@ -21,6 +20,7 @@ import type { OpenExercise } from '../session/open-exercise';
 import { dispatch } from '../session/store';
 import { type Enrolment, enrolmentsIn, findEnrolment } from '../state/enrolments';
 import { reportOtherStudent } from '../state/history-student';
+import { assignmentRoute } from '../state/routes';
 import { captureStudentWork, followCluster, forgetVerdict } from './check-work';
 import { isVariantOf, loadAttempt, loadSolution, ownEnrolmentOf, saveAttempt } from './saved-work';
 

@@ -9,7 +9,7 @@ import { openComparison } from '#laboratory/compare/comparison-source.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { Select } from '#laboratory/components/fields.tsx';
 import { openRun } from '#laboratory/state/open-run.ts';
-import { CLUSTER_ROUTE, GRADING_ROUTE } from '#laboratory/state/routes.ts';
+import { CLUSTER_ROUTE } from '#laboratory/state/routes.ts';
 import { closeRun, useRuns } from '#laboratory/state/runs.ts';
 import { type Assignment, type Item, sumPoints } from '../../assignments/assignment';
 import type { MarkedTry, ProblemGrade } from '../../assignments/problem-tries';
@@ -22,6 +22,7 @@ import { runFromResultFile } from '../../grading/grading-job';
 import { unbroken } from '../../problems/answers';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
 import { CompactProblem } from '../problems/compact-problem';
+import { GRADING_ROUTE } from '../state/routes';
 
 const NUMBER_FORMATS = [
   ['.', 'Decimal point (2.5)'],

@@ -1,9 +1,9 @@
 // Leads from an exercise, a problem or a further lesson to the next item of its chapter, and back to that chapter.
 
-import { chapterRoute } from '#laboratory/state/routes.ts';
 import { CHAPTERS } from '../../content/lessons/chapters';
 import { offeredExerciseName } from '../../content/lessons/former-names';
 import { useProgress } from '../state/course-progress';
+import { chapterRoute } from '../state/routes';
 import { type CourseItem, itemsAfter } from './course-items';
 
 const LINK_CLASS = 'rounded-sm py-1 underline underline-offset-2';

@@ -1,7 +1,6 @@
 // Describes the course's lessons, exercises and problems in one form, with the learner's progress in each.
 
 import { countOf } from '#base/text/count-of.ts';
-import { lessonRoute, problemRoute } from '#laboratory/state/routes.ts';
 import type { Chapter } from '../../content/lessons/chapters';
 import { pathThrough } from '../../content/lessons/exercise-path';
 import { offeredExerciseName } from '../../content/lessons/former-names';
@@ -10,6 +9,7 @@ import { PROBLEM_KINDS } from '../../problems/kinds';
 import type { ProblemKind } from '../../problems/problem';
 import { addressFields } from '../../problems/problem-address';
 import type { Progress } from '../state/course-progress';
+import { lessonRoute, problemRoute } from '../state/routes';
 import { solvedCount } from '../state/solved-problems';
 import { BUILT_IN_LESSONS } from './built-in-lessons';
 import { type EXERCISE_LINKS, exerciseLinks } from './exercise-links';

@@ -1,9 +1,9 @@
 // Describes exercises of both kinds, on a cluster and in code, for lists of links.
 
-import { codingRoute, exerciseRoute } from '#laboratory/state/routes.ts';
 import { CODING_EXERCISES } from '../../content/coding';
 import { EXERCISES } from '../../content/exercises';
 import { offeredExerciseName } from '../../content/lessons/former-names';
+import { codingRoute, exerciseRoute } from '../state/routes';
 
 const OFFERED = EXERCISES.filter(({ name }) => offeredExerciseName(name) === name);
 

@@ -3,9 +3,9 @@
 import { lazyComponent, prefetchedComponent } from '#laboratory/browser/lazy-component.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { LessonMenu } from '#laboratory/top-bar/appearance-menu.tsx';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
+import { LessonMenu } from './lesson-menu';
 
 const LessonCard = prefetchedComponent(async () => (await import('../lessons/lesson-card')).LessonCard);
 const ExerciseCard = lazyComponent(async () => (await import('../exercises/exercise-card')).ExerciseCard);

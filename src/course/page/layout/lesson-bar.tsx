@@ -5,13 +5,13 @@ import { Button } from '#laboratory/components/button.tsx';
 import { Logo } from '#laboratory/components/logo.tsx';
 import { LabClock } from '#laboratory/player/lab-clock.tsx';
 import { SettingsChip } from '#laboratory/settings/settings-chip.tsx';
-import { COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
 import { AppearanceMenu } from '#laboratory/top-bar/appearance-menu.tsx';
 import { CHAPTERS } from '../../content/lessons/chapters';
 import { ChapterProgress, chapterOf } from '../lessons/chapter-progress';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
+import { COURSE_ROUTE } from '../state/routes';
 
 export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
   const lesson = useSession(shownLessonOf);

@@ -6,11 +6,11 @@ import { openTextFile } from '#laboratory/browser/text-files.ts';
 import { withErrorToast } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { FileButton, Input, PlainSelect } from '#laboratory/components/fields.tsx';
-import { lessonRoute, parseLessonRoute } from '#laboratory/state/routes.ts';
 import { decodeLessonLink } from '#simulator/lab/runs/run-link.ts';
 import { draftFromFile, draftFromRun } from '../../lessons/editing/draft';
 import type { Recording } from '../../lessons/lesson-from-run';
 import { loadLessonSource, useLessons } from '../lessons/lesson-catalogue';
+import { lessonRoute, parseLessonRoute } from '../state/routes';
 import { replaceDraft } from './draft-store';
 
 const openText = (text: string): void => replaceDraft(draftFromFile(text));

@@ -1,9 +1,9 @@
 // A list of links to lessons, exercises and problems, each ticked once it is done.
 
 import { Printer } from 'lucide-react';
-import { handoutRoute } from '#laboratory/state/routes.ts';
 import type { Lesson } from '../../lessons/lesson';
 import type { CourseItem } from '../items/course-items';
+import { handoutRoute } from '../state/routes';
 
 interface CourseListProps {
   readonly name: string;

@@ -11,7 +11,6 @@ import { Button } from '#laboratory/components/button.tsx';
 import { GlossaryText, LinkedText } from '#laboratory/components/glossary-text.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { DEMO_ROUTE, parseBackRoute } from '#laboratory/state/routes.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
 import { answerLetter } from '../../lessons/lesson-text';
 import type { PreparedLesson } from '../../lessons/narration-client';
@@ -28,6 +27,7 @@ import { goToPreviousStep, leaveToOrigin, selectAnswer, shownLesson } from '../s
 import { enrolmentsWithLesson } from '../state/course-progress';
 import { useEnrolment } from '../state/enrolments';
 import { isDraftOfThisBrowser } from '../state/lesson-draft';
+import { DEMO_ROUTE, LESSON_EDITOR, parseBackRoute } from '../state/routes';
 import { announceLaboratory } from './arrival-from-lesson';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
@@ -103,7 +103,7 @@ export function LessonCard({ lesson, menu }: LessonCardProps) {
           {parent !== undefined && `Chapter ${parent.number} · `}
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
-        {isEditable && canLeave && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
+        {isEditable && canLeave && <TextButton onClick={() => openDialog(LESSON_EDITOR)}>Edit</TextButton>}
         {hasLinks && (
           <TextButton onClick={canLeave ? leave : leavePresentation}>{canLeave ? leaveLabel : 'End'}</TextButton>
         )}

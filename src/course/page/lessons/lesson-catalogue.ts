@@ -5,7 +5,6 @@ import { LabError } from '#base/lab-error.ts';
 import { currentHash } from '#laboratory/browser/address.ts';
 import { reportUnlessCancelled, withChunkRetry } from '#laboratory/browser/chunk-retry.ts';
 import { firstPaint } from '#laboratory/browser/lazy-component.ts';
-import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '#laboratory/state/routes.ts';
 import { CHAPTER_NAMES } from '../../content/lessons/chapter-names';
 import { CHAPTERS } from '../../content/lessons/chapters';
 import type { Lesson } from '../../lessons/lesson';
@@ -13,6 +12,7 @@ import { type ActiveLesson, isBuiltInLesson } from '../session/active-lesson';
 import { startLesson } from '../session/commands';
 import { preloadLesson } from '../session/preloaded-lesson';
 import { withWork } from '../state/load-work';
+import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../state/routes';
 
 /** Returns the lessons in course order. */
 export const loadLessons = async (): Promise<readonly Lesson[]> =>
@@ -44,24 +44,22 @@ export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<
   return startLesson(text, { step, hash, attempts, autoplay: hash === DEMO_ROUTE });
 }
 
-/** Keeps the demo ready to play while the component is mounted. The work begins when the page has been painted. */
-export function usePreloadedDemo(): void {
-  useEffect(() => {
-    let isMounted = true;
-    let release: (() => void) | undefined;
+/** Keeps the demo ready to play until the returned function is called. The work begins when the page has been painted. */
+export function preloadDemo(): () => void {
+  let isWanted = true;
+  let release: (() => void) | undefined;
 
-    const preload = async (): Promise<void> => {
-      await firstPaint;
-      const text = (await withWork(import('../items/lesson-sources'))).LESSON_SOURCES.get('demo');
-      if (isMounted && text !== undefined) release = preloadLesson(text);
-    };
-    preload().catch(() => undefined); // a failed download is retried and reported when the demo is opened
+  const preload = async (): Promise<void> => {
+    await firstPaint;
+    const text = (await withWork(import('../items/lesson-sources'))).LESSON_SOURCES.get('demo');
+    if (isWanted && text !== undefined) release = preloadLesson(text);
+  };
+  preload().catch(() => undefined); // a failed download is retried and reported when the demo is opened
 
-    return () => {
-      isMounted = false;
-      release?.();
-    };
-  }, []);
+  return () => {
+    isWanted = false;
+    release?.();
+  };
 }
 
 /** Returns undefined while the lessons load, and an empty list if loading fails. */

@@ -2,12 +2,12 @@
 
 import { navigate } from '#laboratory/browser/address.ts';
 import { reportUnlessCancelled } from '#laboratory/browser/chunk-retry.ts';
-import { lessonRoute } from '#laboratory/state/routes.ts';
 import { answerLetter } from '../../lessons/lesson-text';
 import { type ActiveLesson, hasOpenTask, isLessonFinished } from '../session/active-lesson';
 import { continueLesson, goToPreviousStep, selectAnswer, setPresenting, shownLesson } from '../session/commands';
 import { isPresentation } from '../session/session';
 import { useSession } from '../session/store';
+import { lessonRoute } from '../state/routes';
 import { lessonAfter, loadLessons } from './lesson-catalogue';
 
 /** Returns the key's handler, or undefined if the lesson does not override the key. */

@@ -4,7 +4,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { cdp, page } from 'vitest/browser';
 import { currentHash } from '#laboratory/browser/address.ts';
-import { COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { screenshot, textProblems } from '#laboratory/testing/mount.tsx';
 import { mountLaboratory } from '#laboratory/testing/mount-page.tsx';
 import {
@@ -20,6 +19,7 @@ import type { Move } from '../../lessons/task-schema';
 import { answerKey, markAnswers } from '../../problems/marking';
 import { continueLesson, selectAnswer, setAttempt, shownLesson } from '../session/commands';
 import { makeMove } from '../session/lesson-attempt';
+import { COURSE_ROUTE } from '../state/routes';
 import { startBuiltInLesson } from './lesson-catalogue';
 import { isInView, resize, skipAnimation } from './testing/walk';
 

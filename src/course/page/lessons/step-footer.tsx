@@ -8,7 +8,6 @@ import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useActions } from '#laboratory/context/lab-context.tsx';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
-import { DEMO_ROUTE } from '#laboratory/state/routes.ts';
 import type { NarratedQuestion, NarratedStep } from '../../lessons/narrate-lesson';
 import { type ActiveLesson, hasOpenTask } from '../session/active-lesson';
 import {
@@ -21,6 +20,7 @@ import {
 } from '../session/commands';
 import { currentAttempt, startOver } from '../session/lesson-attempt';
 import { useSession } from '../session/store';
+import { DEMO_ROUTE } from '../state/routes';
 import { AutoplaySwitch } from './autoplay-switch';
 import { LessonFooter } from './lesson-footer';
 import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';

@@ -5,10 +5,10 @@ import type { NodeId } from '#base/ids.ts';
 import { useSize } from '#laboratory/browser/use-size.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { chapterRoute } from '#laboratory/state/routes.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { RequestView } from '#simulator/trace/views/views.ts';
 import { NODE_PARTS, type NodePart, requestPath, type Topics } from '../../design/request-path';
+import { chapterRoute } from '../state/routes';
 import { SystemRequest } from './system-request';
 
 const MIDDLE = ['detection', 'conflicts', 'replication', 'repair'] as const;

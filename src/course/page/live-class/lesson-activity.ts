@@ -1,10 +1,10 @@
 // The part of a lesson step that students' phones show. The answer and narration are withheld until the step has run.
 
 import { textDigest } from '#base/sha256.ts';
-import { lessonRoute } from '#laboratory/state/routes.ts';
 import type { TeacherClient } from '../../classroom/client/teacher-client';
 import type { Activity, Poll } from '../../classroom/wire/schemas';
 import type { ActiveLesson } from '../session/active-lesson';
+import { lessonRoute } from '../state/routes';
 
 export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Activity {
   const { story, step, phase, hash } = lesson;

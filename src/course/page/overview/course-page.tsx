@@ -13,14 +13,7 @@ import { FileButton } from '#laboratory/components/fields.tsx';
 import { FrameNotice } from '#laboratory/components/frame-notice.tsx';
 import { PageHeader } from '#laboratory/components/page-header.tsx';
 import { Popover } from '#laboratory/components/popover.tsx';
-import {
-  assignmentRoute,
-  BUILDER_ROUTE,
-  CLUSTER_ROUTE,
-  chapterRoute,
-  DEMO_ROUTE,
-  GRADING_ROUTE,
-} from '#laboratory/state/routes.ts';
+import { CLUSTER_ROUTE } from '#laboratory/state/routes.ts';
 import { type Dialog, openDialog } from '#laboratory/state/ui-store.ts';
 import { CODING_EXERCISES } from '../../content/coding';
 import { CHAPTERS } from '../../content/lessons/chapters';
@@ -34,6 +27,14 @@ import {
 } from '../state/course-progress';
 import { isHeir, latestEnrolment, NO_STUDENT, readEnrolments, useOwner } from '../state/enrolments';
 import { legacySolutions, readLegacyCode } from '../state/legacy-work';
+import {
+  assignmentRoute,
+  BUILDER_ROUTE,
+  chapterRoute,
+  DEMO_ROUTE,
+  GRADING_ROUTE,
+  LESSON_EDITOR,
+} from '../state/routes';
 import { CoursePath } from './course-path';
 
 export function CoursePage() {
@@ -164,7 +165,7 @@ function TeachMenu() {
         {(close) => (
           <ul className="space-y-3 [&_p]:text-ink-2 *:*:first:font-medium *:*:first:text-ink">
             <li>
-              {navLink(CLUSTER_ROUTE, 'Write a lesson', () => openAfterNavigation('make-lesson'))}
+              {navLink(CLUSTER_ROUTE, 'Write a lesson', () => openAfterNavigation(LESSON_EDITOR))}
               <p>Record your actions in the cluster, and add text and questions.</p>
             </li>
             <li>

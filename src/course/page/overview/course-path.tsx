@@ -4,7 +4,6 @@ import { type ReactNode, useState } from 'react';
 import { paletteMatchScore } from '#laboratory/command-palette/palette-item.ts';
 import { Input } from '#laboratory/components/fields.tsx';
 import { Heading } from '#laboratory/components/heading.tsx';
-import { chapterRoute } from '#laboratory/state/routes.ts';
 import { CHAPTERS, type Chapter } from '../../content/lessons/chapters';
 import { lessonKeywords } from '../../lessons/lesson-text';
 import { PROBLEM_KINDS } from '../../problems/kinds';
@@ -15,6 +14,7 @@ import { ChapterExtras } from '../lessons/chapter-extras';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
 import { CourseList, HandoutLink } from '../lessons/course-list';
 import { useProgress } from '../state/course-progress';
+import { chapterRoute } from '../state/routes';
 import { ChapterPicture } from './chapter-picture';
 
 /** `children` are shown beside the search field. */

@@ -8,11 +8,11 @@ import { usePageTitle } from '#laboratory/browser/use-page-title.ts';
 import { useRemovePlaceholder } from '#laboratory/browser/use-remove-shell.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { findTerm } from '#laboratory/components/glossary/terms.ts';
-import { COURSE_ROUTE, lessonRoute } from '#laboratory/state/routes.ts';
 import { answerLetter, solutionText } from '../../lessons/lesson-text';
 import { type PreparedLesson, prepareLesson } from '../../lessons/narration-client';
 import { ClosingNotes } from '../lessons/closing-notes';
 import { loadLessonSource } from '../lessons/lesson-catalogue';
+import { COURSE_ROUTE, lessonRoute } from '../state/routes';
 
 export function HandoutPage({ name }: { readonly name: string }) {
   useRemovePlaceholder();

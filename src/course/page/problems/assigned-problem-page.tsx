@@ -2,7 +2,6 @@
 import { useMemo } from 'react';
 import { navigate } from '#laboratory/browser/address.ts';
 import { Button } from '#laboratory/components/button.tsx';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import {
   type AssignedProblem,
   allowedTries,
@@ -18,6 +17,7 @@ import { getProblemKind } from '../../problems/kinds';
 import { SaveFailure } from '../items/save-failure';
 import { StudentName } from '../items/student-name';
 import { findEnrolment, useEnrolment } from '../state/enrolments';
+import { assignmentRoute } from '../state/routes';
 import { useWork } from '../state/work-store';
 import { ProblemSheet } from './problem-sheet';
 import { addProblemWork, answersDocument, type OwnedProblem, triesDocument } from './problem-work';

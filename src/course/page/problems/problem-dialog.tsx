@@ -6,11 +6,11 @@ import { Button } from '#laboratory/components/button.tsx';
 import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { Checkbox, CheckboxGroup, Input, Labelled, TextArea } from '#laboratory/components/fields.tsx';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
-import { problemRoute } from '#laboratory/state/routes.ts';
 import { ConfigError, problemsText } from '#simulator/lab/settings/validate-settings.ts';
 import { askedTopics, type FormTexts, type ProblemKind } from '../../problems/problem';
 import { addressFields, type ProblemSource, problemFrom } from '../../problems/problem-address';
 import { MAX_WORDING_CHARACTERS } from '../../problems/problem-options';
+import { problemRoute } from '../state/routes';
 
 const MAX_CHARACTERS = 2000;
 

@@ -1,7 +1,6 @@
 // The state of an open lesson, and what follows from it.
 
 import type { StepChoice } from '#laboratory/playback/playback.ts';
-import { parseBackRoute } from '#laboratory/state/routes.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { CHAPTERS, type Chapter } from '../../content/lessons/chapters';
 import type { NarratedStep } from '../../lessons/narrate-lesson';
@@ -10,6 +9,7 @@ import type { Move } from '../../lessons/task-schema';
 import { assignedLessonName } from '../state/course-progress';
 import { useOwner } from '../state/enrolments';
 import { highlightedFigure, type Scene, sceneOf } from '../state/lesson-scene';
+import { parseBackRoute } from '../state/routes';
 
 /** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
 export type Phase = 'asking' | 'playing' | 'finished';

@@ -1,8 +1,8 @@
 // The session's inputs as event handlers, and its state for code outside React.
 
 import { navigate } from '#laboratory/browser/address.ts';
-import { parseBackRoute } from '#laboratory/state/routes.ts';
 import { closeRun } from '#laboratory/state/runs.ts';
+import { parseBackRoute } from '../state/routes';
 import type { Attempt } from './active-lesson';
 import { awaitLoad } from './loads';
 import type { LessonRequest } from './messages';

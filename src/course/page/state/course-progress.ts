@@ -4,9 +4,9 @@ import { z } from 'zod';
 import { exactObject } from '#base/text/exact-object.ts';
 import { parseFile } from '#base/text/parse-file.ts';
 import { requestPersistence } from '#laboratory/state/persistent-storage.ts';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import { currentLessonName, currentQuestionId } from '../../content/lessons/former-names';
 import { type Enrolment, latestEnrolment, readEnrolments, useOwner } from './enrolments';
+import { assignmentRoute } from './routes';
 import { followOwner } from './student-documents';
 
 export interface Progress {

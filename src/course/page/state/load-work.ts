@@ -1,11 +1,10 @@
 // Loads the work that several features read. Lessons and pages wait for it, but the laboratory does not.
 
-import { storedMergeFunction } from '#debugger/page/merge-function-draft.ts';
 import { storedProgress } from './course-progress';
 import { storedLessonDraft } from './lesson-draft';
 import { storedProblems } from './solved-problems';
 
-const DOCUMENTS = [storedProgress, storedProblems, storedLessonDraft, storedMergeFunction];
+const DOCUMENTS = [storedProgress, storedProblems, storedLessonDraft];
 
 /** Never rejects. */
 export const loadWork = (): Promise<unknown> => Promise.all(DOCUMENTS.map((each) => each.load()));

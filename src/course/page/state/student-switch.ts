@@ -2,7 +2,6 @@
 
 import { currentHash, redirect } from '#laboratory/browser/address.ts';
 import { toast } from '#laboratory/browser/toast.ts';
-import { assignmentRoute, COURSE_ROUTE } from '#laboratory/state/routes.ts';
 import { studentText } from '../../assignments/student-id';
 import { progressNameOf } from '../session/active-lesson';
 import { activeExercise, activeLesson, closeActivity } from '../session/commands';
@@ -10,6 +9,7 @@ import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { latestEnrolment } from './enrolments';
 import { STUDENT_TOAST } from './history-student';
+import { assignmentRoute, COURSE_ROUTE } from './routes';
 
 const ITEM_ADDRESS = /^#(code=|problem=|exercise=|lesson=|chapter=|assignment\/[\w-]+\/)/;
 const LIST_ADDRESS = /^#(assignment|lessons$)/;

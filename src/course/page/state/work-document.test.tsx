@@ -5,7 +5,6 @@ import { page } from 'vitest/browser';
 import { z } from 'zod';
 import { textDigest } from '#base/sha256.ts';
 import { lazyDatabase } from '#laboratory/browser/lazy-database.ts';
-import { assignmentRoute } from '#laboratory/state/routes.ts';
 import { type DocumentKind, WorkDocument } from '#laboratory/state/work-document.ts';
 import { mount } from '#laboratory/testing/mount.tsx';
 import { type DesignItem, emptyAssignment } from '../../assignments/assignment';
@@ -17,6 +16,7 @@ import { collectWork, enrol, ownedBy, updatedEnrolment } from '../assignments/st
 import { markLessonDone, storedProgress } from './course-progress';
 import { findEnrolment, saveEnrolments, signIn, storedStudents } from './enrolments';
 import { storedLessonDraft } from './lesson-draft';
+import { assignmentRoute } from './routes';
 import { codeDocuments, documentName, practiceDocument } from './work-store';
 
 async function visit<T>(kind: DocumentKind<T>): Promise<WorkDocument<T>> {

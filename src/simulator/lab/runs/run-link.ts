@@ -8,6 +8,7 @@ import { compareBytes, concatBytes, textOf, utf8 } from '#base/bytes.ts';
 import { LabError } from '#base/lab-error.ts';
 import { parseExactJson } from '#base/text/json-text.ts';
 import { LINK_DICTIONARY } from './link-dictionary';
+import { findLinkParameter } from './link-parameter';
 import { hasInitialDiskData, NEWEST_VERSION, RUN_FORMAT, type Run, runToJson, validateRun } from './run-file';
 
 const VERSION = '1';
@@ -23,7 +24,6 @@ const MAX_DEFLATE_RATIO = 1032;
 const MAX_CHARACTERS = 16_000;
 /** Input limit for decoding, far above the length of any shareable link. */
 const MAX_READ_CHARACTERS = 100_000;
-const MAX_DECODE_PASSES = 3;
 
 /** Moodle replaces these with pictures, even inside a link. */
 const EMOTICON = /8-o|xx-P/;
@@ -64,7 +64,7 @@ export const encodeKeyParameter = (name: string, text: string, what = name): str
 
 /** The inverse of `encodeLinkParameter`; undefined if the address has no such parameter. Throws LabError `bad-link`. */
 export function decodeLinkParameter(name: string, address: string): string | undefined {
-  const text = extractPayload(new RegExp(`(?:^|[#&?])${name}=(\\w?)([\\w-]*)`), address);
+  const text = extractPayload(name, address);
   return text && textOf(text);
 }
 
@@ -93,7 +93,7 @@ const checksumOf = (text: Uint8Array): Uint8Array => sha256(text).subarray(0, CH
 
 /** Decodes a pasted URL or fragment; undefined if it has no run parameter. Throws LabError `bad-link`. */
 export function decodeRunLink(address: string): Run | undefined {
-  const text = extractPayload(/(?:^|[#&?])run=(\w?)([\w-]*)/, address);
+  const text = extractPayload('run', address);
   if (text === undefined) return undefined;
   try {
     return validateRun(runFieldsFromPayload(text));
@@ -105,10 +105,10 @@ export function decodeRunLink(address: string): Run | undefined {
 /** Decodes a lesson's text from a URL or fragment; undefined if it has none. */
 export const decodeLessonLink = (address: string): string | undefined => decodeLinkParameter('own-lesson', address);
 
-function extractPayload(name: RegExp, address: string): Uint8Array | undefined {
-  const part = name.exec(normalizeLink(address));
-  if (part === null) return undefined;
-  const [, version = '', encoded = ''] = part;
+function extractPayload(name: string, address: string): Uint8Array | undefined {
+  const parameter = findLinkParameter(name, address);
+  if (parameter === undefined) return undefined;
+  const { version, encoded } = parameter;
   if (encoded === '') throw linkError('it is empty', ASK_AGAIN);
   if (version !== VERSION) throw linkError('a newer Ringside made it', UPDATE);
   return unpackPayload(encoded);
@@ -119,14 +119,6 @@ const UPDATE = 'open it on the site that created it, or update Ringside';
 
 const linkError = (why: string, advice: string, cause?: unknown): LabError =>
   new LabError('bad-link', `This link cannot be opened, because ${why}: ${advice}.`, { cause });
-
-/** Undoes the repeated percent-encoding and line wrapping that mail and chat programs add. */
-function normalizeLink(address: string): string {
-  let text = address;
-  for (let i = 0; i < MAX_DECODE_PASSES && text.includes('%'); i++)
-    text = text.replace(/%([0-7][0-9a-f])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
-  return text.replace(/[\s\u00ad\u200b-\u200d\u2060\ufeff]/g, '');
-}
 
 /** Decodes and inflates a link's payload. Trailing text is harmless, because a deflate stream marks its own end. */
 function unpackPayload(encoded: string): Uint8Array {
