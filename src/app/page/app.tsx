@@ -17,7 +17,6 @@ import { DropHandler } from '#laboratory/file-import/drop-handler.tsx';
 import { trackFocus } from '#laboratory/keyboard/focus.ts';
 import { LinkedRunPage } from '#laboratory/layout/title-frame.tsx';
 import { LabPage } from '#laboratory/page/lab-page.tsx';
-import { LazyDialogs } from '#laboratory/page/lazy-dialogs.tsx';
 import { useAppearance } from '#laboratory/page/use-appearance.ts';
 import { useAwaitsLinkedRun } from '#laboratory/playback/rerun-playback.ts';
 import { useHeldClock } from '#laboratory/playback/store.ts';

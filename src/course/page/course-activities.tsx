@@ -25,13 +25,8 @@ export const COURSE_ACTIVITIES: Activities = {
 
 function start(): () => void {
   rejoinLiveClass();
-  const stopNotingSteps = useSession.subscribe(noteLessonStep);
-  const stopWatchingTabs = onSwitchInOtherTab(leaveStudentsWork);
-
-  return () => {
-    stopNotingSteps();
-    stopWatchingTabs();
-  };
+  onSwitchInOtherTab(leaveStudentsWork);
+  return useSession.subscribe(noteLessonStep);
 }
 
 /** An unfinished lesson stays open in the background. */

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { navigate, onHashChange } from '#laboratory/browser/address.ts';
 import { Button } from '#laboratory/components/button.tsx';
+import type { MergeToolResult } from '#laboratory/resolve/resolve-dialog.tsx';
 import { CLUSTER_ROUTE } from '#laboratory/state/routes.ts';
 import { showRun, useRuns } from '#laboratory/state/runs.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
@@ -9,7 +10,7 @@ import type { MergeOutcome } from '../conflicts/checker/own-conflict';
 import { valueText } from '../conflicts/model/diff';
 import type { Conflict } from '../conflicts/model/field';
 import { tagOf, toPlain } from '../conflicts/model/tagged';
-import { type DebuggedResult, runOf, useClusterConflict } from './cluster-conflict';
+import { runOf, useClusterConflict } from './cluster-conflict';
 import { useOriginOnCluster } from './conflict-form';
 import type { DebuggerState } from './use-debugger';
 
@@ -35,7 +36,7 @@ function findUnstorablePart(value: Conflict['base']): Conflict['base'] {
     : undefined;
 }
 
-function resultToStore(outcome: MergeOutcome | undefined): DebuggedResult {
+function resultToStore(outcome: MergeOutcome | undefined): MergeToolResult {
   if (outcome === undefined || 'error' in outcome) return { problem: 'The debugger had no merged value' };
 
   const part = findUnstorablePart(outcome.value);
@@ -43,7 +44,7 @@ function resultToStore(outcome: MergeOutcome | undefined): DebuggedResult {
   return { value: toPlain(outcome.value) };
 }
 
-const EDITED: DebuggedResult = { problem: 'You changed the values in the debugger' };
+const EDITED: MergeToolResult = { problem: 'You changed the values in the debugger' };
 
 export function BackLink({ state: { cluster, own, isStale } }: { readonly state: DebuggerState }) {
   const origin = useOriginOnCluster();
