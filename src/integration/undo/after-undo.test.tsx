@@ -3,6 +3,7 @@
 
 import { assert, describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import { PRODUCTS } from '#app/page/products.ts';
 import { nodeId } from '#base/ids.ts';
 import { requireTask } from '#course/grading/task.ts';
 import { draftFromFile } from '#course/lessons/editing/draft.ts';
@@ -40,7 +41,7 @@ function shownLab(): ObservableLab {
 const undo = () => createActions(shownLab()).undoLastAction();
 const redo = () => createActions(shownLab()).redoLastAction();
 const put = (value: string) => shownLab().put('cart', value);
-const mountSmallCluster = async () => mountLaboratory({ lab: await createLab({ nodes: 3 }) });
+const mountSmallCluster = async () => mountLaboratory({ lab: await createLab({ nodes: 3 }), products: PRODUCTS });
 /** Draws nothing, which is much faster. */
 const openSmallCluster = async () => mount(null, { lab: await createLab({ nodes: 3 }) });
 
