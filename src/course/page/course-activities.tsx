@@ -13,7 +13,7 @@ import { activeLesson, leaveLesson } from './session/commands';
 import { lessonOf, type Session, shownExerciseOf, shownLessonOf } from './session/session';
 import { useSession } from './session/store';
 import { onSwitchInOtherTab } from './state/enrolments';
-import { leaveStudentsWork } from './state/student-switch';
+import { leaveStudentsWork } from './student-switch';
 
 export const COURSE_ACTIVITIES: Activities = {
   start,

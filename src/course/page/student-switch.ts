@@ -2,14 +2,14 @@
 
 import { currentHash, redirect } from '#laboratory/browser/address.ts';
 import { toast } from '#laboratory/browser/toast.ts';
-import { studentText } from '../../assignments/student-id';
-import { progressNameOf } from '../session/active-lesson';
-import { activeExercise, activeLesson, closeActivity } from '../session/commands';
-import { shownExerciseOf, shownLessonOf } from '../session/session';
-import { useSession } from '../session/store';
-import { latestEnrolment } from './enrolments';
-import { STUDENT_TOAST } from './history-student';
-import { assignmentRoute, COURSE_ROUTE } from './routes';
+import { studentText } from '../assignments/student-id';
+import { progressNameOf } from './session/active-lesson';
+import { activeExercise, activeLesson, closeActivity } from './session/commands';
+import { shownExerciseOf, shownLessonOf } from './session/session';
+import { useSession } from './session/store';
+import { latestEnrolment } from './state/enrolments';
+import { STUDENT_TOAST } from './state/history-student';
+import { assignmentRoute, COURSE_ROUTE } from './state/routes';
 
 const ITEM_ADDRESS = /^#(code=|problem=|exercise=|lesson=|chapter=|assignment\/[\w-]+\/)/;
 const LIST_ADDRESS = /^#(assignment|lessons$)/;
