@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The folders of src. Each imports only those before it. */
-export const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
+const HOMES = ['base', 'store', 'simulator', 'laboratory', 'debugger', 'course', 'app', 'integration'];
 
 const PROTOCOL = 'store/protocol';
 const STORAGE = 'store/storage';
@@ -39,6 +39,7 @@ const BELOW_PANELS = [
   'components',
   'context',
   'format',
+  'guidance',
   'playback',
   'screen',
   'selectors',
@@ -95,7 +96,7 @@ const ONLY_IN = {
     'uqr',
   ],
   'app/page/service-worker': ['workbox-[^/]+'],
-  'course/classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
+  'course/classroom/server': ['@redis', 'socket[.]io', '@socket[.]io', 'rate-limiter-flexible'],
   'course/classroom': ['socket[.]io-client'],
   '[a-z]+/cli': ['@commander-js', 'get-stream', 'get-tsconfig', 'mrmime', 'open', 'sirv', 'tinyglobby'],
   'simulator/sandbox': ['quickjs-emscripten-core', '@jitl', 'sucrase'],
@@ -200,7 +201,7 @@ const generalRules = [
       'Workers, commands and the students’ page load this code, so of the page it imports only its parts’ names.',
     severity: 'error',
     from: { path: inside('(debugger|course|app)'), pathNot: PAGE },
-    to: { path: PAGE, pathNot: String.raw`^src/laboratory/screen/parts\.ts$` },
+    to: { path: PAGE, pathNot: String.raw`^src/laboratory/guidance/parts\.ts$` },
   },
   {
     name: 'student-without-cluster',

@@ -4,7 +4,8 @@
 import { addTime, type LabTime, labTime, type NodeId, nodeId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { type PathLocator, pathText } from '#base/text/locator.ts';
-import type { DiagramPart } from '#laboratory/screen/parts.ts';
+import type { TextSpan } from '#base/text/text-span.ts';
+import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create, replay } from '#simulator/lab/node-lab.ts';
 import type { TimedCaption } from '#simulator/lab/playback/lesson-tempo.ts';
@@ -23,7 +24,7 @@ import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
 import { describeHints, describeResponses, resultChangeText, type StepResult, stepResultOf } from './step-result';
 import type { Move } from './task-schema';
-import { splitTermLinks, type TextSpan } from './term-links';
+import { splitTermLinks } from './term-links';
 
 export interface NarratedLesson {
   /** The run of the last scene. */

@@ -1,11 +1,10 @@
 // Says what Undo and Redo would do, or why they cannot.
 
-import { shownExerciseOf } from '#course/page/session/session.ts';
-import { useSession } from '#course/page/session/store.ts';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import type { CommandRange, LabState } from '#simulator/lab/browser-session/lab-state.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { toast } from '../browser/toast';
+import { useGuidance } from '../guidance/guidance';
 import { actionText, queuedActions } from '../playback/queue';
 import { playbackOf } from '../playback/store';
 import { actionBefore, classEndOf, isBefore, type PastAction, undoneAction } from '../state/action-history';
@@ -21,6 +20,14 @@ const NOTICE_MS = 4000;
 export const notify = (text: string, description?: string): void =>
   toast(text, { id: UNDO_TOAST, description, action: undefined, duration: NOTICE_MS });
 
+/** Keeps a product's own record of the actions in step with Undo and Redo. */
+export interface UndoFollower {
+  /** Rejects to prevent the Undo. The function is called once the Undo has succeeded, and returns a note for the user. */
+  planUndo(present: LabState, action: CommandRange): Promise<(() => string | undefined) | undefined>;
+  /** `state` is the `present` of the Undo that is taken back. */
+  onRedo(state: LabState): void;
+}
+
 type UndoChoice = { readonly action: PastAction } | { readonly whyNot: string };
 
 /**
@@ -30,15 +37,15 @@ type UndoChoice = { readonly action: PastAction } | { readonly whyNot: string };
 export function chooseUndo(lab: ObservableLab, isClosing = false): UndoChoice {
   const { phase } = lab.status();
   const { activity, rest } = shownRun(useRuns.getState()) ?? {};
-  if (useTeaching.getState().isTeaching) return { whyNot: DURING_CLASS };
+  if (useGuidance.getState().hasGuests) return { whyNot: DURING_CLASS };
   if (activity === 'lesson' || activity === 'coding') return { whyNot: 'This cluster has its own controls.' };
   if (rest !== undefined) return { whyNot: 'The run is still being replayed.' };
   if ((phase === 'closed' && !isClosing) || phase === 'failed')
     return { whyNot: 'The lab has stopped. Reload the page first.' };
 
   const action = actionBefore(lab);
-  const exercise = shownExerciseOf(useSession.getState());
-  if (exercise !== undefined && (action === undefined || action.at < exercise.begins))
+  const { task } = useGuidance.getState();
+  if (task !== undefined && (action === undefined || action.at < task.begins))
     return { whyNot: 'There is nothing to undo: this is the start of the exercise.' };
   if (action === undefined) return { whyNot: 'There is nothing to undo in this tab.' };
 
@@ -59,5 +66,5 @@ export function queuedActionText(lab: ObservableLab, { queue } = playbackOf(lab)
 }
 
 export function redoLabel(lab: ObservableLab): string | undefined {
-  return useTeaching.getState().isTeaching ? undefined : undoneAction(lab)?.action.label;
+  return useGuidance.getState().hasGuests ? undefined : undoneAction(lab)?.action.label;
 }

@@ -7,11 +7,10 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
-import { ProductsContext } from '#laboratory/context/products.ts';
-import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
-import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { ProductsContext } from '#laboratory/context/products.ts';
 import { PRODUCTS } from '../products';
+import { ScreenProviders } from '../screen-providers';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
 import { trackVisibility } from './visibility';
@@ -31,9 +30,9 @@ export function mountEmbed(root: HTMLElement): void {
     <ProductsContext value={PRODUCTS}>
       <style>{styles}</style>
       <ErrorBoundary name="Ringside" look="page">
-        <ViewControlsContext value={FEATURE_CONTROLS}>
+        <ScreenProviders>
           <EmbedApp hash={currentHash()} />
-        </ViewControlsContext>
+        </ScreenProviders>
       </ErrorBoundary>
     </ProductsContext>,
   );

@@ -6,11 +6,11 @@ import { pageUrl } from '#laboratory/browser/address.ts';
 import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { CheckboxGroup, Select } from '#laboratory/components/fields.tsx';
 import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
+import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
 import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
 import { EXERCISES } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
-import { ACTIONS, type Action } from '../../exercises/exercise';
 import { HIDEABLE, type Hidden, parseTaskLink, requireTask, settingsOf, type Task, taskLink } from '../../grading/task';
 import { BUILDER_ROUTE } from '../state/routes';
 

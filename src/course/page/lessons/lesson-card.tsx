@@ -17,6 +17,7 @@ import type { PreparedLesson } from '../../lessons/narration-client';
 import { StudentName } from '../items/student-name';
 import {
   type ActiveLesson,
+  chapterOf,
   displayedStep,
   isBuiltInLesson,
   isLessonFinished,
@@ -29,7 +30,6 @@ import { useEnrolment } from '../state/enrolments';
 import { isDraftOfThisBrowser } from '../state/lesson-draft';
 import { DEMO_ROUTE, LESSON_EDITOR, parseBackRoute } from '../state/routes';
 import { announceLaboratory } from './arrival-from-lesson';
-import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';

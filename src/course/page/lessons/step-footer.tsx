@@ -7,9 +7,9 @@ import { lazyComponent } from '#laboratory/browser/lazy-component.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useActions } from '#laboratory/context/lab-context.tsx';
-import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
+import { useShows } from '#laboratory/screen/use-screen.ts';
 import type { NarratedQuestion, NarratedStep } from '../../lessons/narrate-lesson';
-import { type ActiveLesson, hasOpenTask } from '../session/active-lesson';
+import { type ActiveLesson, hasOpenTask, mustAnswer } from '../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,
@@ -19,6 +19,7 @@ import {
   toggleSlowPlayback,
 } from '../session/commands';
 import { currentAttempt, startOver } from '../session/lesson-attempt';
+import { isPresentation } from '../session/session';
 import { useSession } from '../session/store';
 import { DEMO_ROUTE } from '../state/routes';
 import { AutoplaySwitch } from './autoplay-switch';
@@ -115,7 +116,7 @@ export function StepFooter({ lesson, narration, hintCount, onHint }: StepFooterP
 
 /** Submits a prediction, skips an animation or goes on. It takes the focus when the learner has solved a task. */
 function MainButton({ lesson, narration: { ask, task }, ref }: StepProps & { readonly ref: Ref<HTMLButtonElement> }) {
-  const awaitsAnswer = useScreen((screen) => screen.awaitsAnswer);
+  const awaitsAnswer = mustAnswer(lesson, useSession(isPresentation));
   const { phase, isLoading } = lesson;
   const submitLabel = phase === 'asking' && ask !== undefined ? goLabelOf(ask) : undefined;
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';

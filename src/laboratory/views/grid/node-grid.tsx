@@ -6,10 +6,11 @@ import { countOf } from '#base/text/count-of.ts';
 import { type Size, useSize } from '../../browser/use-size';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useScreen } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, drawAndRecord, pointerPosition } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
-import { hasControls, useLessonStepScene } from '../network/scene/use-network-frame';
+import { hasControls } from '../network/scene/use-network-frame';
 import { distance, type Point } from '../picture/geometry/ring-geometry';
 import { useStableValue } from '../picture/use-stable-value';
 import type { Grouping } from './cell-groups';
@@ -31,7 +32,7 @@ export function NodeGrid({ grouping, picture, note, isCompact = false }: NodeGri
   const [area, size] = useSize<HTMLDivElement>();
   const { toggleNode } = useActions();
   const canAct = useCanAct();
-  const hasActions = hasControls(useLessonStepScene());
+  const hasActions = useScreen(({ guide }) => hasControls(guide));
 
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [block, setBlock] = useState<readonly NodeId[]>([]);

@@ -6,12 +6,12 @@ import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useView } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';
-import type { DiagramPart } from '../../screen/parts';
+import type { DiagramPart } from '../../guidance/parts';
 import { useHiddenParts, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
-import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { useDetail, ViewFrame } from '../common/view-frame';
 import { scalesFor } from '../picture/picture-layout';
 import { type MessagesCache, messagesModel } from './messages-model';
 import { type Sequence, withoutHiddenParts } from './sequence';
@@ -33,7 +33,7 @@ const LANE_WIDTH = 70;
 const selectMessage = (selectedMessage: MessageId) => useUiStore.getState().select({ selectedMessage });
 
 export function MessagesView() {
-  const isBrief = useOmittedParts(DETAILS).includes('earlier');
+  const isBrief = useDetail(DETAILS).omitted.includes('earlier');
   const steps = useNarration((story) => story.steps);
   const [cache] = useState<MessagesCache>({});
   const { request, headline, sequence: whole } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);

@@ -1,11 +1,12 @@
 // Undo, and Redo while there is something to bring back.
+
 import { Redo2, Undo2 } from 'lucide-react';
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
-import { useTeaching } from '#course/page/state/teaching.ts';
 import { chooseUndo, queuedActionText, redoLabel } from '#laboratory/actions/undo-choice.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useCanAct, usePage } from '#laboratory/context/page-context.tsx';
+import { useGuidance } from '#laboratory/guidance/guidance.ts';
 import { usePlayback } from '#laboratory/playback/store.ts';
 import { useUndoState } from '#laboratory/state/action-history.ts';
 
@@ -22,7 +23,7 @@ export function useUndo(): { readonly label?: string; readonly whyNot?: string }
   const { isRewinding } = useUndoState();
   const queued = usePlayback(lab, (playback) => queuedActionText(lab, playback));
   const isLive = useViewSelector(({ live }) => live);
-  useTeaching((teaching) => teaching.isTeaching);
+  useGuidance((guidance) => guidance.hasGuests);
   // A command can reach the log after its events have been drawn, and the history before a reload arrives later still.
   useViewSelector(() => `${lab.commandLog().length} ${lab.trace.firstIndex}`);
 
