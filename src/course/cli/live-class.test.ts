@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { expect, it } from 'vitest';
-import { isAllowedOrigin } from '../classroom/server/origin';
+import { isAllowedOrigin } from '#simulator/cli/origin.ts';
 import { classAddresses, parsePublicUrl } from './live-class';
 
 const ipv4 = (address: string, internal = false) => ({ address, internal, family: 'IPv4' }) as NetworkInterfaceInfo;

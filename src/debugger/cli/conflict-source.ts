@@ -9,9 +9,9 @@ import {
   withoutHttpHeaders,
 } from '#simulator/interop/data/database-export.ts';
 import { rejectBinaryResponse } from '#simulator/interop/data/multipart.ts';
+import { readLiteral } from '#simulator/interop/data/read-literal.ts';
 import { parseModel } from '../conflicts/checker/check-input';
 import type { ModelSpec } from '../conflicts/model/model-spec';
-import { readLiteral } from '../conflicts/values/read-literal';
 import { openDatabase } from './couchdb-client';
 import { scanDatabase } from './couchdb-scan';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { mergeInOrder, threeWayMerge } from '#simulator/analysis/siblings/merge-order.ts';
 import { compileCustomMerge } from '#simulator/sandbox/calls/merge-function.ts';
 import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
 import type { Conflict } from './model/field';
-import { mergeInOrder, threeWayMerge } from './model/merge-order';
 import { resolveModel } from './model/resolve-model';
 import { mergeFunctionSourceFor } from './model-template';
 

@@ -8,6 +8,7 @@ import { tryParseJson } from '#base/text/json-text.ts';
 import { storedMergeFunction } from '#laboratory/state/merge-function-draft.ts';
 import { isEqual, WorkDocument } from '#laboratory/state/work-document.ts';
 import { readConflictExport, withoutHttpHeaders } from '#simulator/interop/data/database-export.ts';
+import { readLiteral } from '#simulator/interop/data/read-literal.ts';
 import { type MergeCheck, observedSchema, parseMergeCheck } from '../conflicts/checker/check-input';
 import type { SharedConflict } from '../conflicts/checker/conflict-link';
 import { hasMetadata, requireAllLeaves } from '../conflicts/model/ancestry';
@@ -17,7 +18,6 @@ import type { ModelSpec } from '../conflicts/model/model-spec';
 import { indentedLiteral, UNDEFINED, untagUndefined } from '../conflicts/model/tagged';
 import { hasLines } from '../conflicts/model/text-edits';
 import type { ProjectFolder } from '../conflicts/project-folder';
-import { readLiteral } from '../conflicts/values/read-literal';
 import { type ClusterConflict, hasTexts, restoreClusterConflict, useClusterConflict } from './cluster-conflict';
 import { importsFromFolder } from './dropped-folder';
 

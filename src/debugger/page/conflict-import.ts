@@ -10,9 +10,9 @@ import {
   readConflictExport,
   withoutHttpHeaders,
 } from '#simulator/interop/data/database-export.ts';
+import { readLiteral } from '#simulator/interop/data/read-literal.ts';
 import { EXAMPLES } from '../conflicts/examples';
 import { isObject } from '../conflicts/model/field';
-import { readLiteral } from '../conflicts/values/read-literal';
 import {
   editForm,
   fieldText,

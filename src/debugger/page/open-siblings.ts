@@ -5,9 +5,9 @@ import { useMergeFunctionDraft } from '#laboratory/state/merge-function-draft.ts
 import { DEBUG_CONFLICT_ROUTE } from '#laboratory/state/routes.ts';
 import { shownRun, useRuns } from '#laboratory/state/runs.ts';
 import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
+import { findKeyAncestry, type SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { commonAncestors } from '#simulator/trace/projections/version-graph.ts';
-import { findKeyAncestry, type SiblingAncestry } from '../conflicts/common-ancestor';
 import type { Conflict } from '../conflicts/model/field';
 import { type ClusterConflict, setClusterConflict } from './cluster-conflict';
 import { formFromExample, loadForm, replaceForm, useConflictForm } from './conflict-form';

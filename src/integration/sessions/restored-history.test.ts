@@ -1,7 +1,7 @@
 // After a reload, the views and the clients continue from the restored history.
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
-import { findSiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
+import { findSiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ClusterLab } from '#simulator/lab/facade/cluster-lab.ts';
 import { checkLab } from '#simulator/lab/guarantees/check-report.ts';
 import { replayWithHistory } from '#simulator/lab/node-lab.ts';

@@ -243,7 +243,7 @@ async function mergeSiblingsIfSafe(
 ): Promise<PlainValue | undefined> {
   if (siblings.length < 2) return undefined;
   const [{ findSiblingAncestry }, { proposeMerge, safeMergeValue }] = await Promise.all([
-    withChunkRetry(() => import('#debugger/conflicts/common-ancestor.ts')),
+    withChunkRetry(() => import('#simulator/analysis/siblings/common-ancestor.ts')),
     withChunkRetry(() => import('../selectors/merge-proposal')),
   ]);
   return safeMergeValue(proposeMerge(siblings, findSiblingAncestry(lab, request)));

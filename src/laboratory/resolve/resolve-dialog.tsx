@@ -1,8 +1,8 @@
 // Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
 // reads every reachable replica.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { findSiblingAncestry, type SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
 import { debuggedResult, forgetDebuggedResult } from '#debugger/page/cluster-conflict.ts';
+import { findSiblingAncestry, type SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import { returnedVersions } from '#simulator/trace/events/response-values.ts';

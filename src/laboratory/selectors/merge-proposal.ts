@@ -3,7 +3,7 @@
 import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
-import type { SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
+import type { SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { isJsonObject, unionOf } from './sibling-union';
 

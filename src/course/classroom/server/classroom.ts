@@ -3,13 +3,13 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { Server } from 'socket.io';
+import { isAllowedOrigin } from '#simulator/cli/origin.ts';
 import { MAX_CONNECTIONS, MAX_MESSAGE_BYTES, MAX_ROOMS, ROOM_LIFETIME_MS } from '../wire/limits';
 import { randomSecret } from '../wire/random-secret';
 import { OBSTACLES, type Obstacle } from '../wire/rejections';
 import { authenticate } from './admission';
 import type { ClassServer } from './audiences';
 import type { Backend } from './backend';
-import { isAllowedOrigin } from './origin';
 import { Sessions } from './sessions';
 
 export interface ClassroomOptions {

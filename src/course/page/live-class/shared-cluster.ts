@@ -1,6 +1,5 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 
-import { findSiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
 import { replaceHash } from '#laboratory/browser/address.ts';
 import { currentNodes } from '#laboratory/context/nodes.ts';
 import { playbackOf, startPlaying } from '#laboratory/playback/store.ts';
@@ -9,6 +8,7 @@ import { selectKeyAndFillForm } from '#laboratory/state/clients.ts';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { partitionSides } from '#laboratory/views/network/scene/partition-sides.ts';
+import { findSiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';

@@ -1,11 +1,11 @@
 // Tests how the debugger loads pasted code, and which call it proposes.
 import { describe, expect, it } from 'vitest';
+import { readLiteral } from '#simulator/interop/data/read-literal.ts';
 import type { MergeCheckInput } from '../checker/check-input';
 import { checkOwnConflict } from '../checker/own-check';
 import { IGNORED_IMPORT } from '../ignored-import';
 import { editedPlaces } from '../model/edit-outcomes';
 import { literalText } from '../model/tagged';
-import { readLiteral } from '../values/read-literal';
 import { runDebugCall } from './debug-run';
 
 const MERGED = '{"a":1,"b":2}';

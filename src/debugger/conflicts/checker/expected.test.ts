@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { readLiteral } from '../values/read-literal';
+import { readLiteral } from '#simulator/interop/data/read-literal.ts';
 import { type MergeCheckOptions, runMergeCheck } from './check-merge';
 
 const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/pasted-code', `${name}.json`), 'utf8'));

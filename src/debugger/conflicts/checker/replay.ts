@@ -2,6 +2,7 @@
 
 import { withoutMetadata } from '#base/couchdb-revision.ts';
 import { labTime, type NodeId, requestId, usFromMs } from '#base/ids.ts';
+import { mergeInOrder } from '#simulator/analysis/siblings/merge-order.ts';
 import type { Command } from '#simulator/cluster/conductor/commands/command.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { compileCustomMerge, type MergeCode } from '#simulator/sandbox/calls/merge-function.ts';
@@ -11,7 +12,6 @@ import { toTagAndPayload, valueFrom } from '#store/protocol/value.ts';
 import { MAX_ANCESTOR_BYTES } from '#store/protocol/versions/superseded.ts';
 import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { textOf } from '../model/field';
-import { mergeInOrder } from '../model/merge-order';
 import { hasTags, tagDates, toPlain } from '../model/tagged';
 import { isSearchable } from './check-input';
 import { CLIENTS } from './edits';

@@ -3,13 +3,13 @@
 import { isRevision } from '#base/couchdb-revision.ts';
 import { LabError, thrownMessage, tryIgnoringLabError } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
-import { readLiteral } from '#debugger/conflicts/values/read-literal.ts';
 import { COUCHDB_FORMAT, findCouchDbConflicts, parseCouchDbExport } from './couchdb';
 import { checkFileSize, type DataFile, rejectData, type StoredConflict } from './data-file';
 import { parseDynamoDbExport } from './dynamodb';
 import { hasFurtherResponse, parseHttpResponse, startsLikeHttpResponse, withoutCurlProgress } from './http-response';
 import { type JsonDocuments, parseJsonDocuments } from './json-documents';
 import { parseSiblingsResponse } from './multipart';
+import { readLiteral } from './read-literal';
 import { isObject } from './records';
 
 /** Matches a CouchDB revision or a typed DynamoDB attribute. Text without either need not be parsed. */

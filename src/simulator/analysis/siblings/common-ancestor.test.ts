@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
-import { create } from '#simulator/lab/node-lab.ts';
+import type { PlainValue } from '../../lab/api/lab-api';
+import { create } from '../../lab/node-lab';
 import { findSiblingAncestry } from './common-ancestor';
 
 /** Two clients read `before` and write concurrently; a third then reads the siblings. */

@@ -3,9 +3,9 @@ import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLongInteger } from '#base/text/json-number.ts';
-import { decodeValue, encodeValue } from '#simulator/sandbox/value-codec.ts';
-import { indentedLiteral } from '../model/tagged';
-import { differenceText, findDifferences } from './differences';
+import { indentedLiteral } from '#debugger/conflicts/model/tagged.ts';
+import { differenceText, findDifferences } from '#debugger/conflicts/values/differences.ts';
+import { decodeValue, encodeValue } from '../../sandbox/value-codec';
 import { readLiteral } from './read-literal';
 
 const read = (text: string) => readLiteral(text, 'local');

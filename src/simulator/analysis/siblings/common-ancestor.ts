@@ -1,14 +1,14 @@
 // Finds the common ancestor of the siblings that a read returned, and their three-way merge. Values come from the
 // command log, because the trace holds only previews.
 import type { RequestId } from '#base/ids.ts';
-import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
-import { isPreviewTruncated } from '#simulator/lab/inspection/whole-values.ts';
-import { versionId } from '#simulator/trace/events/causality.ts';
-import { commonAncestors } from '#simulator/trace/projections/version-graph.ts';
-import type { KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import { unwrapValue } from '#store/protocol/value.ts';
 import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
-import { type MergeOrder, mergeInOrder, threeWayMerge } from './model/merge-order';
+import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
+import { isPreviewTruncated } from '../../lab/inspection/whole-values';
+import { versionId } from '../../trace/events/causality';
+import { commonAncestors } from '../../trace/projections/version-graph';
+import type { KeyView, VersionNode } from '../../trace/views/views';
+import { type MergeOrder, mergeInOrder, threeWayMerge } from './merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */

@@ -4,8 +4,8 @@ import { LabError } from '#base/lab-error.ts';
 import { dateMs, isDate } from '#base/text/date-text.ts';
 import { isLongInteger, longNumberNote, quoteLongNumbers } from '#base/text/json-number.ts';
 import { parseJsonFile, tryParseJson } from '#base/text/json-text.ts';
-import { encodeValue } from '#simulator/sandbox/value-codec.ts';
 import type { Json } from '#store/protocol/value.ts';
+import { encodeValue } from '../../sandbox/value-codec';
 
 const MAX_DEPTH = 64;
 const SPACE = /(?:\s+|\/\/.*|\/\*[\s\S]*?\*\/)*/y;
