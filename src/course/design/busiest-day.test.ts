@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { replay } from '#simulator/lab/node-lab.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';
@@ -131,7 +132,7 @@ describe('the plot of all designs', () => {
 });
 
 describe('the day of a version 5 lesson file', () => {
-  const file = new URL('../../integration/fixtures/released/cf2f4f18/whole-design.json', import.meta.url);
+  const file = fixturePath('released/cf2f4f18/whole-design.json');
   const released = validateLesson(JSON.parse(readFileSync(file, 'utf8')));
   const DAY = released.steps.length - 1;
 

@@ -1,16 +1,14 @@
 // The verdicts on many conflicts, such as all those of a database: their groups and their summary.
 import { groupBy } from '#base/collections.ts';
 import { countOf } from '#base/text/count-of.ts';
+import type { StoredConflict } from '#simulator/interop/data/data-file.ts';
 import { absentPathsText, declarationsText } from '../model/declarations';
 import type { Conflict } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
 import type { Tone } from './verdict';
 
-export interface ListedConflict extends Conflict {
-  readonly key: string;
-  /** Says which versions are missing, and how to fetch them. Such a conflict gets no verdict. */
-  readonly incomplete?: string | undefined;
-}
+/** An `incomplete` conflict gets no verdict. */
+export type ListedConflict = Conflict & Pick<StoredConflict, 'key' | 'incomplete'>;
 
 /** Each kind of outcome, the worst first: its colour, its title, and what the summary says of one conflict and of several. */
 const KINDS = {

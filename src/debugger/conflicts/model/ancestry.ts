@@ -14,6 +14,7 @@ import {
   withoutMetadata,
 } from '#base/couchdb-revision.ts';
 import { LabError } from '#base/lab-error.ts';
+import { leavesRequest, missingLeavesText, pathOf } from '#simulator/interop/data/couchdb-requests.ts';
 import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { type Conflict, isArray, isPresent, propertyOf } from './field';
 import { mapConflict } from './json-strings';
@@ -33,15 +34,6 @@ export interface Ancestry {
   /** The `_rev` of the leaf that is marked as the database's winner. */
   readonly namedWinner?: string | undefined;
 }
-
-/** A lone surrogate cannot be encoded. */
-const pathOf = (id: string): string => `/DB/${encodeURIComponent(id.replace(/\p{Surrogate}/gu, '\ufffd'))}`;
-
-const leavesRequest = (id: string): string =>
-  `GET ${pathOf(id)}?open_revs=all&revs=true and the header "Accept: application/json"`;
-
-export const missingLeavesText = (id: string): string =>
-  `"${id}" has leaf revisions that are not here. Fetch them with ${leavesRequest(id)}. In PouchDB, call db.get(${JSON.stringify(id)}, { open_revs: "all", revs: true }).`;
 
 /** Says what is wrong with the base, and what to do about it. Empty if nothing is. */
 export function ancestryText({ base, documentId, rev, hasSeveralForks }: Ancestry): string {

@@ -17,8 +17,8 @@ import {
   rankLeaves,
   withoutMetadata,
 } from '#base/couchdb-revision.ts';
-import { missingLeavesText } from '#debugger/conflicts/model/ancestry.ts';
 import type { Json } from '#store/protocol/value.ts';
+import { missingLeavesText } from './couchdb-requests';
 import {
   type DataFile,
   type Entry,

@@ -1,8 +1,8 @@
 // Types and limits shared by all data importers.
 
 import { LabError } from '#base/lab-error.ts';
-import type { ListedConflict } from '#debugger/conflicts/checker/conflict-list.ts';
 import type { Json } from '#store/protocol/value.ts';
+import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import type { PlainValue } from '../../lab/api/lab-api';
 
 /** A table's number format: decimal point, decimal comma or integers only. `text` disables number parsing. */
@@ -47,7 +47,12 @@ export interface ParsedData {
 }
 
 /** A key's concurrent versions in the source database, including those that an import leaves out. */
-export interface StoredConflict extends ListedConflict {
+export interface StoredConflict {
+  readonly key: string;
+  readonly base: OptionalJson;
+  readonly siblings: readonly OptionalJson[];
+  /** Says which versions are missing, and how to fetch them. */
+  readonly incomplete?: string | undefined;
   /** CouchDB's deleted leaves, which are not among the siblings. `base` is that of the siblings and this leaf. */
   readonly deletedLeaves?: readonly { readonly rev: string; readonly leaf: Json; readonly base: Json | undefined }[];
   readonly notes: readonly string[];

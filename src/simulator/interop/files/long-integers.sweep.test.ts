@@ -1,18 +1,15 @@
-// Integers of 16 to 20 digits keep every digit on their way through each reader of data and back out. The scan of a
-// database has the same test in src/simulator/cli.
+// Integers of 16 to 20 digits keep every digit on their way through each reader of data and back out. Conflict files
+// and the scan of a database have the same test in src/debugger.
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { expectSync } from '#base/maybe-promise.ts';
 import { longIntegers } from '#base/testing/long-integers.ts';
 import { sweep } from '#base/testing/sweep.ts';
-import { parseMergeCheck } from '#debugger/conflicts/checker/check-input.ts';
-import { conflictFile } from '#debugger/conflicts/checker/conflict-link.ts';
 import { exportFiles } from '#store/storage/import-export/export-files.ts';
 import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { readConflictExport } from '../data/database-export';
-import { readLiteral } from '../data/read-literal';
 import { keysAsCsv, keysAsJson } from '../data/ringside-format';
 import { parseHistory } from '../histories/history-file';
 import { detectFile, type FileContent } from './detect-file';
@@ -59,11 +56,6 @@ const IMPORTS: Readonly<Record<string, (n: string) => string | FileContent>> = {
   'a LevelDB folder': (n) => levelDbWith(`{"owner":${n}}`),
 };
 
-const CONFLICT_FILES: Readonly<Record<string, (n: string) => string>> = {
-  JSON: (n) => `{"base":{"owner":${n}},"local":[${n}],"remote":${n}}`,
-  'a JavaScript literal': (n) => `{ base: { owner: ${n} }, local: new Set([${n}]), remote: ${n}n }`,
-};
-
 /** Each is a read that returns the integer. */
 const HISTORIES: Readonly<Record<string, (n: string) => string>> = {
   EDN: (n) => `{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value ${n}; a comment\n}`,
@@ -95,13 +87,6 @@ describe.each(sweep({ whole: 20, sample: 1 }))('every digit survives (seed %i)',
     }
   });
 
-  it.each(Object.entries(CONFLICT_FILES))('a conflict file in %s, and its saved copy', async (_name, fileWith) => {
-    for (const n of await longIntegers(seed)) {
-      const { asWritten } = parseMergeCheck(readLiteral(fileWith(n), 'the file'));
-      expect(integersIn(conflictFile(asWritten))).toEqual([n]);
-    }
-  });
-
   it.each(Object.entries(HISTORIES))('a history in %s, and its initial value', async (_name, historyWith) => {
     for (const n of await longIntegers(seed)) {
       const { file, check } = parseHistory({ format: 'jepsen', text: historyWith(n) });
@@ -111,7 +96,7 @@ describe.each(sweep({ whole: 20, sample: 1 }))('every digit survives (seed %i)',
     }
   });
 
-  it('a double that a program has stored stays a double in runs, exports and saved conflicts', async () => {
+  it('a double that a program has stored stays a double in runs and exports', async () => {
     const doubles = (await longIntegers(seed)).map(Number);
     const lab = await create({ nodes: 3 }, { seed });
     await lab.put('doubles', doubles);
@@ -122,8 +107,5 @@ describe.each(sweep({ whole: 20, sample: 1 }))('every digit survives (seed %i)',
     const stored = [{ key: 'doubles', values: [doubles] as const }];
     expect(importedEntries(keysAsJson(stored))).toEqual(stored);
     expect(importedEntries(keysAsCsv(stored))).toEqual(stored);
-
-    const conflict = { base: doubles, siblings: [doubles, []] };
-    expect(readLiteral(conflictFile(conflict), 'the file')).toEqual(conflict);
   });
 });
