@@ -1,10 +1,10 @@
 // The results of the displayed comparison.
 import { useMemo } from 'react';
-import { jobsFor } from '#course/design/design-pool.ts';
-import { type Runs, useDesignRuns } from '#course/page/designs/use-design-runs.ts';
 import { type Comparison, seedsOf } from '#simulator/analysis/comparison/comparison.ts';
 import { type DesignResult, resultOf } from '#simulator/analysis/comparison/report.ts';
 import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
+import { jobsFor } from '#simulator/analysis/design-pool/design-pool.ts';
+import { type Runs, useDesignRuns } from '../context/use-design-runs';
 
 export interface RowResult extends DesignResult {
   /** The run of the first seed. */

@@ -1,7 +1,7 @@
 // Holds the file being imported until the import dialog closes.
 import { create } from 'zustand';
 import type { FileContent } from '#simulator/interop/files/detect-file.ts';
-import type { OpenedFile } from '#simulator/interop/files/files.worker.ts';
+import type { OpenedFile } from '#simulator/interop/files/files-service.ts';
 import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
 
 export interface SelectedFile {

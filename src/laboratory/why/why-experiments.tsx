@@ -1,8 +1,7 @@
 // Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
 import { type ReactNode, useEffect, useState } from 'react';
 import { textDigest } from '#base/sha256.ts';
-import type { Job } from '#course/design/design-pool.ts';
-import { useDesignRuns } from '#course/page/designs/use-design-runs.ts';
+import type { Job } from '#simulator/analysis/design-pool/design-pool.ts';
 import { type Findings, findingsText } from '#simulator/analysis/remedies/findings.ts';
 import { type Question, questionOf } from '#simulator/analysis/remedies/question.ts';
 import { runToJson } from '#simulator/lab/runs/run-file.ts';
@@ -16,6 +15,7 @@ import { useRethrow } from '../browser/use-rethrow';
 import { Button } from '../components/button';
 import { GlossaryText } from '../components/glossary-text';
 import { useLab } from '../context/lab-context';
+import { useDesignRuns } from '../context/use-design-runs';
 import { useShows } from '../screen/use-screen';
 import { isDesignRoute, parseBackRoute } from '../state/routes';
 import { type Runs, rootRunId, useRuns } from '../state/runs';

@@ -9,6 +9,7 @@ import { openInLaboratory, runShowing, type Target } from '#laboratory/compare/o
 import type { Results } from '#laboratory/compare/use-results.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { Labelled, Select, TextArea } from '#laboratory/components/fields.tsx';
+import { useDesignRuns } from '#laboratory/context/use-design-runs.ts';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '#laboratory/state/routes.ts';
 import { WhyRows } from '#laboratory/views/why/why-rows.tsx';
 import type { Scenario } from '#simulator/analysis/comparison/comparison.ts';
@@ -17,8 +18,8 @@ import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
 import { type LimitResult, limitText, metricOf } from '#simulator/analysis/comparison/limits.ts';
 import { summarise } from '#simulator/analysis/comparison/report.ts';
 import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
+import { jobsFor } from '#simulator/analysis/design-pool/design-pool.ts';
 import { type DesignWork, MAX_REASON_CHARACTERS } from '../../design/design-answer';
-import { jobsFor } from '../../design/design-pool';
 import {
   type Choices,
   canComplete,
@@ -32,7 +33,6 @@ import { fixedSettingsText } from '../../design/task-text';
 import { DesignTable } from '../designs/design-table';
 import { type AssignedDesign, addDesignWork, designDocuments } from '../designs/design-work';
 import { LimitMark } from '../designs/limit-mark';
-import { useDesignRuns } from '../designs/use-design-runs';
 import { SaveFailure } from '../items/save-failure';
 import { StudentName } from '../items/student-name';
 import { findEnrolment, useEnrolment } from '../state/enrolments';

@@ -9,6 +9,7 @@ import { comparisonOfFile, comparisonOfRun } from '#laboratory/compare/compariso
 import { Button } from '#laboratory/components/button.tsx';
 import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { FileButton, Input, Labelled, Select, TextArea } from '#laboratory/components/fields.tsx';
+import { useDesignRuns } from '#laboratory/context/use-design-runs.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import {
   type Comparison,
@@ -16,8 +17,8 @@ import {
   scenarioToJson,
   validateScenario,
 } from '#simulator/analysis/comparison/comparison.ts';
+import { jobsFor } from '#simulator/analysis/design-pool/design-pool.ts';
 import type { DesignItem } from '../../assignments/assignment';
-import { jobsFor } from '../../design/design-pool';
 import {
   countDesigns,
   DEFAULT_TASK_SEEDS,
@@ -34,7 +35,6 @@ import { surveyDesigns, taskWarnings } from '../../design/survey';
 import { readyTasks, withDrainedEnd } from '../../design/task-scenarios';
 import { draftBrief, fixedSettingsText } from '../../design/task-text';
 import { DesignTable } from '../designs/design-table';
-import { useDesignRuns } from '../designs/use-design-runs';
 import { LimitFields } from './limit-fields';
 import { initialSettings } from './offered-settings';
 import { SettingFields } from './setting-fields';

@@ -8,11 +8,11 @@ import { useSize } from '#laboratory/browser/use-size.ts';
 import { PinnedEnd } from '#laboratory/components/pinned-end.tsx';
 import { ScrollRegion } from '#laboratory/components/scroll-region.tsx';
 import { TableHead } from '#laboratory/components/table-head.tsx';
-import { isFinished } from '../../design/design-pool';
+import { useDesignRuns } from '#laboratory/context/use-design-runs.ts';
+import { isFinished } from '#simulator/analysis/design-pool/design-pool.ts';
 import type { BriefResults, NarratedTask } from '../../lessons/narrate-task';
 import { controlValue, everyDesign } from '../../lessons/task-schema';
 import { LimitMark } from '../designs/limit-mark';
-import { useDesignRuns } from '../designs/use-design-runs';
 import type { ActiveLesson } from '../session/active-lesson';
 import { useStageState } from './stage-state';
 

@@ -7,7 +7,7 @@ import { exportAllDisks, type KeyExportFormat } from '../data/key-export';
 import type { HistoryVerdict } from '../histories/check-history';
 import type { Counterexample } from '../histories/minimisation';
 import type { FileContent } from './detect-file';
-import type { FilesService, OpenedFile } from './files.worker';
+import type { FilesService, OpenedFile } from './files-service';
 import type { OpenOptions } from './input-formats';
 
 let reader: WorkerClient<FilesService> | undefined;
@@ -15,7 +15,7 @@ let pendingOpens = 0;
 
 function getFileWorker(): WorkerClient<FilesService> {
   if (reader === undefined || reader.isStopped()) {
-    const worker = new Worker(new URL('./files.worker.ts', import.meta.url), { type: 'module', name: 'files' });
+    const worker = new Worker(new URL('./files-service.ts', import.meta.url), { type: 'module', name: 'files' });
     reader = connectWorker(worker, { label: 'file', code: 'reading-failed' });
   }
   return reader;

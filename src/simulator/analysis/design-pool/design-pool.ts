@@ -2,10 +2,10 @@
 
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { textDigest } from '#base/sha256.ts';
-import { type Design, type Scenario, scenarioToJson, type Timing } from '#simulator/analysis/comparison/comparison.ts';
-import type { Limit } from '#simulator/analysis/comparison/limit-schema.ts';
-import type { Measurement } from '#simulator/analysis/comparison/run-design.ts';
-import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
+import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
+import { type Design, type Scenario, scenarioToJson, type Timing } from '../comparison/comparison';
+import type { Limit } from '../comparison/limit-schema';
+import type { Measurement } from '../comparison/run-design';
 import type { DesignWorker } from './design.worker';
 
 type Client = WorkerClient<DesignWorker>;

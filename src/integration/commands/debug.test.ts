@@ -10,10 +10,10 @@ import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import type { DebugRun } from '#debugger/conflicts/calls/debug-run.ts';
+import { type ModuleStatus, parseResponse } from '#debugger/conflicts/debug-protocol.ts';
 import { bundleModule } from '#simulator/cli/testing/bundle-module.ts';
 import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
-import type { DebugRun } from '../conflicts/calls/debug-run';
-import { type ModuleStatus, parseResponse } from '../conflicts/debug-protocol';
 
 const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
 let command = '';

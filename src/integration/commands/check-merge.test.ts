@@ -6,10 +6,10 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { runSubcommand } from '#app/cli/subcommands.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import { runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { ownReportText } from '#debugger/conflicts/checker/report.ts';
 import { bundleModule } from '#simulator/cli/testing/bundle-module.ts';
 import * as thread from '#simulator/cli/thread.ts';
-import { runOwnCheck } from '../conflicts/checker/check-merge';
-import { ownReportText } from '../conflicts/checker/report';
 
 const casePath = (file: string) => fixturePath('merging', file);
 

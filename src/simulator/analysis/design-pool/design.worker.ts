@@ -1,8 +1,9 @@
 // Runs designs off the main thread.
-import { runDesign } from '#simulator/analysis/comparison/run-design.ts';
-import { findRemedies } from '#simulator/analysis/remedies/find-remedies.ts';
-import { serveWorker } from '#simulator/lab/workers/worker-rpc.ts';
-import type { Move } from '../lessons/task-schema';
+
+import type { Move } from '#course/lessons/task-schema.ts';
+import { serveWorker } from '../../lab/workers/worker-rpc';
+import { runDesign } from '../comparison/run-design';
+import { findRemedies } from '../remedies/find-remedies';
 
 const api = {
   runDesign,
@@ -10,8 +11,8 @@ const api = {
   /** Loads the lesson player on first use, so that Compare does not wait for it. */
   async playDesign(text: string, step: number, design: Move) {
     const [{ parseLesson }, { playDesign }] = await Promise.all([
-      import('../lessons/lesson'),
-      import('../lessons/narrate-lesson'),
+      import('#course/lessons/lesson.ts'),
+      import('#course/lessons/narrate-lesson.ts'),
     ]);
     return playDesign(parseLesson(text).lesson, step, design);
   },

@@ -4,9 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { PROTOCOL_REVISION, parseRun } from '../lab/runs/run-file';
-import { decodeRunLink, encodeRunLink } from '../lab/runs/run-link';
-import { subcommand } from './testing/subcommand';
+import { subcommand } from '#simulator/cli/testing/subcommand.ts';
+import { PROTOCOL_REVISION, parseRun } from '#simulator/lab/runs/run-file.ts';
+import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 
 const checkMerge = subcommand('check-merge');
 const grade = subcommand('grade');

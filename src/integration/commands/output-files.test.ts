@@ -5,8 +5,8 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { ASSIGNMENT, submission } from '#course/cli/testing/lesson-homework.ts';
-import { commandFolder } from './testing/command-folder';
-import { subcommand } from './testing/subcommand';
+import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
+import { subcommand } from '#simulator/cli/testing/subcommand.ts';
 
 const assign = subcommand('assign');
 const checkMerge = subcommand('check-merge');

@@ -1,7 +1,13 @@
 // The page's one pool of design runs. Its results outlast a page, so that returning to it runs nothing again.
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
-import { DesignPool, isFinished, type Job, type JobState, type JobStates } from '../../design/design-pool';
+import {
+  DesignPool,
+  isFinished,
+  type Job,
+  type JobState,
+  type JobStates,
+} from '#simulator/analysis/design-pool/design-pool.ts';
 
 const useJobStates = create<JobStates>()(() => new Map());
 const pool = new DesignPool((states) => useJobStates.setState(states, true));
