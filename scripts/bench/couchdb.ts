@@ -17,7 +17,7 @@ const conflictCount = Number(values.conflicts);
 const BATCH_SIZE = 5000;
 
 const couch = await startCouchDb();
-const bundle = await bundleModule('merge-module');
+const bundle = await bundleModule('src/debugger/cli/merge-module.ts');
 const read = openDatabase(couch.addressWithLogin('lists'));
 
 /** Stores a revision with this history in each document, as replication does. */

@@ -24,6 +24,7 @@ const ON_DEMAND = [
   'src/laboratory/file-import/import-dialog.tsx',
   'src/course/page/overview/handout-page.tsx',
   'src/laboratory/file-import/open-files.ts',
+  'src/app/page/file-openers.ts',
   'src/debugger/page/conflict-page.tsx',
   'src/debugger/page/open-siblings.ts',
   'src/laboratory/compare',

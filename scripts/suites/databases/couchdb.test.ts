@@ -58,7 +58,7 @@ async function makeGuideConflicts(): Promise<void> {
 const LOGIN_PROBE = `if (JSON.stringify([process.env, process.argv]).includes('et-7')) throw new Error('The module has the password.');\n`;
 
 async function followGuide(): Promise<void> {
-  const { folder, file, remove } = await bundleModule('ringside-lab');
+  const { folder, file, remove } = await bundleModule('src/app/cli/ringside-lab.ts');
   onTestFinished(remove);
   const address = `${couch.origin}/lists`;
   const node = (args: string[], env: Record<string, string> = LOGIN) =>

@@ -1,16 +1,11 @@
 // Dispatches the command line to a subcommand, whose code is loaded only then, and turns errors into exit codes.
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { LabError } from '#base/lab-error.ts';
-import {
-  assignCommand,
-  checkMergeCommand,
-  classCommand,
-  debugCommand,
-  gradeCommand,
-  labCommand,
-  pageCommand,
-  swarmCommand,
-} from '#simulator/cli/command-options.ts';
+import { assignCommand, classCommand, gradeCommand } from '#course/cli/command-options.ts';
+import { LESSON_FORMAT } from '#course/cli/lesson-format.ts';
+import { checkMergeCommand, debugCommand } from '#debugger/cli/command-options.ts';
+import { labCommand, pageCommand, swarmCommand } from '#simulator/cli/command-options.ts';
+import type { PlayableFormat } from '#simulator/cli/playable-format.ts';
 import { withProgress } from '#simulator/cli/terminal.ts';
 import { rejectSwallowedOptions } from './swallowed-options.mjs';
 
@@ -19,6 +14,9 @@ type Spelling = (name: string) => string;
 
 const installedSpelling: Spelling = (name) => `ringside-lab ${name}`;
 
+/** What `lab` plays besides scripts and runs. */
+const LAB_FORMATS: readonly PlayableFormat[] = [LESSON_FORMAT];
+
 /** These keep the exit code 1 for a counterexample. */
 const EXITS_WITH_2_ON_ERROR = ['check-merge', 'debug'];
 
@@ -26,8 +24,14 @@ const EXITS_WITH_2_ON_ERROR = ['check-merge', 'debug'];
 export function createProgram(spell = installedSpelling) {
   const subcommands: readonly CommandUnknownOpts[] = [
     pageCommand().action(async (options) => (await import('#simulator/cli/installed-page.ts')).run(options)),
-    labCommand().action((input, options) =>
-      withProgress(async () => (await import('#simulator/cli/lab.ts')).run(input, options)),
+    labCommand(LAB_FORMATS).action((input, options) =>
+      withProgress(async () => {
+        const [{ run }, { FILE_TYPES }] = await Promise.all([
+          import('#simulator/cli/lab.ts'),
+          import('../files/file-types'),
+        ]);
+        await run(input, options, { fileTypes: FILE_TYPES, formats: LAB_FORMATS });
+      }),
     ),
     gradeCommand().action(async (files, options) => (await import('#course/cli/grade.ts')).run(files, options)),
     checkMergeCommand().action((file, options) =>

@@ -6,12 +6,14 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { FileHandlersContext } from '#laboratory/context/file-handlers.ts';
 import { ViewControlsContext } from '#laboratory/context/view-controls.ts';
 import { FEATURE_CONTROLS } from '#laboratory/page/feature-controls.ts';
 import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
+import { FILE_HANDLERS } from './file-handlers';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
@@ -26,7 +28,9 @@ export function mountApp(root: HTMLElement): void {
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">
       <ViewControlsContext value={FEATURE_CONTROLS}>
-        <App />
+        <FileHandlersContext value={FILE_HANDLERS}>
+          <App />
+        </FileHandlersContext>
       </ViewControlsContext>
     </ErrorBoundary>,
   );

@@ -3,12 +3,13 @@ import { readdir, readFile } from 'node:fs/promises';
 import { type Zippable, zipSync } from 'fflate';
 import { utf8 } from '#base/bytes.ts';
 import { loopbackWarning } from '#base/loopback-warning.ts';
-import { type assignCommand, DEFAULT_DEADLINE_SECONDS, type OptionsOf } from '#simulator/cli/command-options.ts';
 import { readText } from '#simulator/cli/files.ts';
 import { filesMatching, OutputFiles } from '#simulator/cli/output-files.ts';
+import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import { type Assignment, sumPoints } from '../assignments/assignment';
 import { assignmentLink, assignmentText, parseAssignment } from '../assignments/assignment-file';
 import { verifyAssignment } from '../assignments/verify-assignment';
+import { type assignCommand, DEFAULT_DEADLINE_SECONDS } from './command-options';
 
 /**
  * The autograder's setup script. It installs Node.js if the Docker image lacks a recent version, as the default one

@@ -1,11 +1,8 @@
 // Grading changes only this assignment's grades, and counts a student's best work.
 import { describe, expect, it } from 'vitest';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
-import { subcommand } from '#simulator/cli/testing/subcommand.ts';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
-
-const assign = subcommand('assign');
-const grade = subcommand('grade');
+import { assign, grade } from './testing/subcommands';
 
 const GRADE = './work --assignment ./assignment.json --save ./grades.csv';
 

@@ -7,8 +7,8 @@ import Papa from 'papaparse';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getOrInsert } from '#base/collections.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { gradeCommand } from '#simulator/cli/command-options.ts';
 import { type GradingJob, gradeJob, type Outcome } from '../grading/grading-job';
+import { gradeCommand } from './command-options';
 import { run } from './grade';
 
 // Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.

@@ -6,12 +6,10 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
-import { subcommand } from '#simulator/cli/testing/subcommand.ts';
 import { assignmentText } from '../assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../assignments/testing/simulated-students';
 import { readUploads } from './grade-input';
-
-const run = subcommand('grade');
+import { grade } from './testing/subcommands';
 
 let folder = '';
 
@@ -33,12 +31,12 @@ function write(name: string, content: string | Uint8Array): string {
 
 async function rowsOf(...args: string[]): Promise<readonly string[]> {
   const table = join(folder, 'grades.csv');
-  await run([...args, '--save', table]);
+  await grade([...args, '--save', table]);
   return readFileSync(table, 'utf8').trim().split('\n').slice(1);
 }
 
 it('the grade command lists every result file in a folder, and fails if none is readable', async () => {
-  await expect(run([folder])).rejects.toThrow(`No results found in ${folder}`);
+  await expect(grade([folder])).rejects.toThrow(`No results found in ${folder}`);
   const paths = ['ann.JSON', 'bob.json', 'cy.json.txt'].map((name) => write(name, 'nothing'));
   write('notes.txt', 'nothing');
   expect((await rowsOf(folder)).map((row) => row.split(',')[0])).toEqual(paths);

@@ -3,9 +3,9 @@
 import { stringify } from 'csv-stringify/sync';
 import { LabError } from '#base/lab-error.ts';
 import { formatOf } from '#base/text/parse-file.ts';
-import type { gradeCommand, OptionsOf } from '#simulator/cli/command-options.ts';
 import { readBytes, readText } from '#simulator/cli/files.ts';
 import { type FileKind, filesMatching, type OutputFile, OutputFiles, tablesLike } from '#simulator/cli/output-files.ts';
+import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import { stripControlCharacters } from '#simulator/cli/terminal.ts';
 import type { Assignment } from '../assignments/assignment';
 import { parseAssignment } from '../assignments/assignment-file';
@@ -18,6 +18,7 @@ import { buildRoster } from '../gradebook/roster';
 import { parseSheet, type Sheet, sheetError } from '../gradebook/sheet';
 import type { JobRunner } from '../grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../grading/verdicts';
+import type { gradeCommand } from './command-options';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { gradeForGradescope } from './gradescope';

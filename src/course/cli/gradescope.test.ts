@@ -1,15 +1,13 @@
 // What the autograder shows to a student, and what it keeps for the teacher.
 import { describe, expect, it } from 'vitest';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
-import { subcommand } from '#simulator/cli/testing/subcommand.ts';
 import { seedOfRound } from '../assignments/assigned-problem';
 import type { Assignment, ProblemItem } from '../assignments/assignment';
 import { assignmentText } from '../assignments/assignment-file';
 import { submissionText } from '../assignments/submission';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../assignments/testing/simulated-students';
 import { ASSIGNMENT, submission } from './testing/lesson-homework';
-
-const grade = subcommand('grade');
+import { grade } from './testing/subcommands';
 
 const LINE = '--assignment ./assignment.json --gradescope ./';
 const ANN = { name: 'Ann Lee', email: 'a1@example.invalid' };

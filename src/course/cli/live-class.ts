@@ -3,13 +3,14 @@
 import { isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import type { classCommand, OptionsOf } from '#simulator/cli/command-options.ts';
 import { pageFolder } from '#simulator/cli/installed-page.ts';
 import { isLoopback } from '#simulator/cli/origin.ts';
 import { openInBrowser } from '#simulator/cli/page.mjs';
 import { serve } from '#simulator/cli/serve.mjs';
+import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import { memoryBackend, redisBackend } from '../classroom/server/backend';
 import { openClassroom } from '../classroom/server/classroom';
+import type { classCommand } from './command-options';
 
 /** The network adapters of WSL, virtual machines, containers and VPNs, which students can rarely reach. */
 const VIRTUAL_ADAPTER = /^(veth|vmnet|vbox|virbr|docker|br-|bridge|u?tun|tap|wg|ppp|zt)|virtual|vmware|vpn|tailscale/i;

@@ -1,11 +1,10 @@
 // Formats a lesson for the terminal: its text, its questions and answers, and any claims that the trace contradicts.
 
 import type { EventRecorder } from '#simulator/cli/event-recorder.ts';
+import type { PlayResult } from '#simulator/cli/playable-format.ts';
 import { printWarning } from '#simulator/cli/terminal.ts';
-import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { replay } from '#simulator/lab/node-lab.ts';
 import { longWorkWarning } from '#simulator/lab/runs/replay-work.ts';
-import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { parseLesson } from '../lessons/lesson';
 import { lessonProblem } from '../lessons/lesson-problem';
 import { answerLetter, closingNotes, solutionText } from '../lessons/lesson-text';
@@ -14,17 +13,6 @@ import { type NarratedStep, narrateLesson } from '../lessons/narrate-lesson';
 import { unknownPartWarnings } from '../lessons/unknown-parts';
 import { answerKey } from '../problems/marking';
 import type { Problem } from '../problems/problem';
-
-/** The lab after running a script, saved run or lesson, with the output to print. */
-export interface PlayResult {
-  readonly lab: ObservableLab;
-  /** The saved run, if it was replayed with its original seed. */
-  readonly saved?: Run | undefined;
-  readonly data: object;
-  readonly lines: readonly string[];
-  /** True if the process should exit non-zero. */
-  readonly hasFailed?: boolean;
-}
 
 /**
  * Sets `hasFailed` if the trace contradicts a lesson claim. Throws a LabError if the lesson is invalid or cannot run.

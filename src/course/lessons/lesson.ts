@@ -20,8 +20,6 @@ import { styleOf, upgradeLesson } from './upgrade-lesson';
 
 export type { Lesson, LessonStep } from './lesson-schema';
 
-export const isLessonText = (text: string): boolean => /"format"\s*:\s*"ringside-lesson"/.test(text);
-
 /** `where` maps a JSON path to its line and column. Throws LabError `bad-lesson` or `bad-config`. */
 export function parseLesson(text: string): { readonly lesson: Lesson; readonly where: PathLocator } {
   const { value, where } = parseJsonFile(text, 'bad-lesson', 'Invalid lesson');

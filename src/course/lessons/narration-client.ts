@@ -1,4 +1,5 @@
 // Prepares a lesson's narration in a Web Worker.
+import type { WorkControl } from '#simulator/lab/runs/work-control.ts';
 import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { Narrator, PreparedLesson } from './narration.worker';
 
@@ -8,15 +9,6 @@ export type { PreparedLesson } from './narration.worker';
 export function startNarrator(signal?: AbortSignal): WorkerClient<Narrator> {
   const worker = new Worker(new URL('./narration.worker.ts', import.meta.url), { type: 'module', name: 'lesson' });
   return connectWorker<Narrator>(worker, { label: 'lesson', code: 'teller-died', ...(signal && { signal }) });
-}
-
-/** The user's hold on work that may take long. */
-export interface WorkControl {
-  readonly signal: AbortSignal;
-  /** Resolves when the user has accepted the warning. */
-  readonly confirm: (warning: string) => Promise<void>;
-  /** Receives the share that is done, from 0 to 1. For long work, `reached` gives the lab time in words. */
-  readonly report: (done: number, reached?: string) => void;
 }
 
 /** `text` is the content of a lesson file. Rejects with a LabError that gives the error's location and cause. */

@@ -3,8 +3,8 @@
 import { isRecord } from '#base/collections.ts';
 import { LabError } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
-import type { checkMergeCommand, OptionsOf } from '#simulator/cli/command-options.ts';
 import { type OutputFile, OutputFiles, RUN_FILES } from '#simulator/cli/output-files.ts';
+import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import {
   type ConflictExport,
   deletedLeavesText,
@@ -27,6 +27,7 @@ import { ownReportText, reportText } from '../conflicts/checker/report';
 import { passes } from '../conflicts/checker/verdict';
 import { absentPathsText, modelFor } from '../conflicts/model/declarations';
 import type { ModelSpec } from '../conflicts/model/model-spec';
+import type { checkMergeCommand } from './command-options';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { ModuleThread, requireModuleFile } from './merge-module';
 import type { ModuleJob } from './module-jobs';

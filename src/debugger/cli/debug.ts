@@ -1,11 +1,12 @@
 // The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import type { debugCommand, OptionsOf } from '#simulator/cli/command-options.ts';
 import { pageFolder } from '#simulator/cli/installed-page.ts';
 import { openInBrowser } from '#simulator/cli/page.mjs';
 import { serve } from '#simulator/cli/serve.mjs';
+import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import { validateCall } from '../conflicts/calls/module-run';
 import { parseMergeCheck } from '../conflicts/checker/check-input';
+import type { debugCommand } from './command-options';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { type DebugData, debugServer } from './debug-server';
 import { requireModuleFile } from './merge-module';

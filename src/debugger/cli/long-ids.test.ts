@@ -4,7 +4,12 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
+import { lab } from '#simulator/cli/testing/plain-lab.ts';
 import { subcommand } from '#simulator/cli/testing/subcommand.ts';
+import { run as runCheckMerge } from './check-merge';
+import { checkMergeCommand } from './command-options';
+
+const checkMerge = subcommand(() => checkMergeCommand().action((file, options) => runCheckMerge(file, options)));
 
 const fixture = (name: string): string => readFileSync(fixturePath('long-ids', name), 'utf8');
 
@@ -14,7 +19,7 @@ it.each(['conflict.json', 'couchdb-export.json'])(
     const { run } = commandFolder({ [name]: fixture(name), 'merge.mjs': fixture('title-only.mjs') });
 
     const { stdout, stderr, code } = await run(
-      subcommand('check-merge'),
+      checkMerge,
       `./${name} --module ./merge.mjs --call resolve(local,remote,base) --own`,
     );
 
@@ -34,7 +39,7 @@ it('a merge that drops the change of an id inside JSON text does not pass', asyn
   };
   const { run } = commandFolder({ 'conflict.json': JSON.stringify(conflict) });
 
-  const { stdout, code } = await run(subcommand('check-merge'), './conflict.json --own');
+  const { stdout, code } = await run(checkMerge, './conflict.json --own');
 
   expect(stdout).toContain('2 edits, 1 lost');
   expect(code).toBe(1);
@@ -43,5 +48,5 @@ it('a merge that drops the change of an id inside JSON text does not pass', asyn
 it('a script is rejected if it would store an id with other digits', async () => {
   const { run } = commandFolder({ 'script.json': '{"steps":[{"put":["id",1700000000000000256]}]}' });
 
-  await expect(run(subcommand('lab'), './script.json')).rejects.toThrow('write it as text, "1700000000000000256"');
+  await expect(run(lab, './script.json')).rejects.toThrow('write it as text, "1700000000000000256"');
 });

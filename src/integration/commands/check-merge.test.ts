@@ -16,7 +16,7 @@ const casePath = (file: string) => fixturePath('merging', file);
 let bundledThread: string | undefined;
 
 async function bundleThread() {
-  const { file, remove } = await bundleModule('merge-module');
+  const { file, remove } = await bundleModule('src/debugger/cli/merge-module.ts');
   bundledThread = pathToFileURL(file).href;
   return () => {
     bundledThread = undefined;

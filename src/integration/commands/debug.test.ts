@@ -19,7 +19,7 @@ const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
 let command = '';
 
 beforeAll(async () => {
-  const { folder, file, remove } = await bundleModule('ringside-lab');
+  const { folder, file, remove } = await bundleModule('src/app/cli/ringside-lab.ts');
   command = file;
   mkdirSync(join(folder, 'dist'));
   writeFileSync(join(folder, 'dist', 'index.html'), 'the page');

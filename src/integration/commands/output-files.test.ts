@@ -6,12 +6,12 @@ import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { ASSIGNMENT, submission } from '#course/cli/testing/lesson-homework.ts';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
-import { subcommand } from '#simulator/cli/testing/subcommand.ts';
+import { programSubcommand } from '../testing/program-subcommand';
 
-const assign = subcommand('assign');
-const checkMerge = subcommand('check-merge');
-const grade = subcommand('grade');
-const lab = subcommand('lab');
+const assign = programSubcommand('assign');
+const checkMerge = programSubcommand('check-merge');
+const grade = programSubcommand('grade');
+const lab = programSubcommand('lab');
 
 const FILES = {
   'script.json': '{ "config": { "nodes": 3 }, "steps": [{ "put": ["a", "b"] }] }',

@@ -4,13 +4,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { subcommand } from '#simulator/cli/testing/subcommand.ts';
 import { PROTOCOL_REVISION, parseRun } from '#simulator/lab/runs/run-file.ts';
 import { decodeRunLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { programSubcommand } from '../testing/program-subcommand';
 
-const checkMerge = subcommand('check-merge');
-const grade = subcommand('grade');
-const lab = subcommand('lab');
+const checkMerge = programSubcommand('check-merge');
+const grade = programSubcommand('grade');
+const lab = programSubcommand('lab');
 
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');

@@ -1,16 +1,16 @@
-// The page's one pool of design runs. Its results outlast a page, so that returning to it runs nothing again.
+// Lets a component run jobs in a pool of workers. The results outlast a page, so that returning to it runs nothing again.
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
+import type { DesignWorker } from '#simulator/analysis/design-pool/design.worker.ts';
 import {
+  createDesignWorker,
   DesignPool,
   isFinished,
   type Job,
   type JobState,
   type JobStates,
 } from '#simulator/analysis/design-pool/design-pool.ts';
-
-const useJobStates = create<JobStates>()(() => new Map());
-const pool = new DesignPool((states) => useJobStates.setState(states, true));
+import type { WorkerApi } from '#simulator/lab/workers/worker-rpc.ts';
 
 export interface Runs {
   readonly status: 'running' | 'cancelled' | 'finished';
@@ -24,43 +24,50 @@ export interface Runs {
 }
 
 /**
- * Calls `read` in each render, and runs the jobs whose states it asks for. It may ask for more as results arrive.
- * REQUIRES: one component at a time uses this hook.
+ * Creates a pool, and returns its hook. The hook calls `read` in each render, and runs the jobs whose states it asks
+ * for. `read` may ask for more as results arrive. REQUIRES: one component at a time uses the hook.
  */
-export function useDesignRuns<View>(
-  read: (stateOf: <Result>(job: Job<Result>) => JobState<Result>) => View,
-): readonly [View, Runs] {
-  const states = useJobStates();
-  const jobs: Job[] = [];
-  const view = read(<Result>(job: Job<Result>) => {
-    jobs.push(job);
-    return (states.get(job.id) ?? { done: 0 }) as JobState<Result>;
-  });
+export function createPoolHook<Api extends WorkerApi>(createWorker: () => Worker) {
+  const useJobStates = create<JobStates>()(() => new Map());
+  const pool = new DesignPool<Api>(createWorker, (states) => useJobStates.setState(states, true));
 
-  const ids = jobs.map(({ id }) => id).join();
-  const [cancelledIds, setCancelledIds] = useState<string>();
-  const resume = () => {
-    setCancelledIds(undefined);
-    pool.schedule(jobs);
-  };
-  const cancel = () => {
-    setCancelledIds(ids);
-    pool.cancel();
-  };
+  return function usePool<View>(
+    read: (stateOf: <Result>(job: Job<Result, Api>) => JobState<Result>) => View,
+  ): readonly [View, Runs] {
+    const states = useJobStates();
+    const jobs: Job<unknown, Api>[] = [];
+    const view = read(<Result>(job: Job<Result, Api>) => {
+      jobs.push(job);
+      return (states.get(job.id) ?? { done: 0 }) as JobState<Result>;
+    });
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the ids identify the jobs
-  useEffect(() => (ids === '' ? pool.cancel() : resume()), [ids]);
-  useEffect(() => () => pool.cancel(), []);
+    const ids = jobs.map(({ id }) => id).join();
+    const [cancelledIds, setCancelledIds] = useState<string>();
+    const resume = () => {
+      setCancelledIds(undefined);
+      pool.schedule(jobs);
+    };
+    const cancel = () => {
+      setCancelledIds(ids);
+      pool.cancel();
+    };
 
-  const all = jobs.map(({ id }) => states.get(id));
-  const unfinished = cancelledIds === ids ? 'cancelled' : 'running';
-  const runs: Runs = {
-    status: all.every(isFinished) ? 'finished' : unfinished,
-    done: all.reduce((sum, state) => sum + (state?.done ?? 0), 0) / Math.max(1, all.length),
-    error: all.find((state) => state?.error !== undefined)?.error,
-    canRetry: all.some((state) => state?.canRetry),
-    cancel,
-    resume,
+    // biome-ignore lint/correctness/useExhaustiveDependencies: the ids identify the jobs
+    useEffect(() => (ids === '' ? pool.cancel() : resume()), [ids]);
+    useEffect(() => () => pool.cancel(), []);
+
+    const all = jobs.map(({ id }) => states.get(id));
+    const unfinished = cancelledIds === ids ? 'cancelled' : 'running';
+    const runs: Runs = {
+      status: all.every(isFinished) ? 'finished' : unfinished,
+      done: all.reduce((sum, state) => sum + (state?.done ?? 0), 0) / Math.max(1, all.length),
+      error: all.find((state) => state?.error !== undefined)?.error,
+      canRetry: all.some((state) => state?.canRetry),
+      cancel,
+      resume,
+    };
+    return [view, runs];
   };
-  return [view, runs];
 }
+
+export const useDesignRuns = createPoolHook<DesignWorker>(createDesignWorker);

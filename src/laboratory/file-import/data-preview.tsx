@@ -1,6 +1,6 @@
 // Previews the keys and values in a file before importing them.
 
-import { useEffect, useRef, useState } from 'react';
+import { useContext, useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
@@ -21,6 +21,7 @@ import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { Labelled, Select } from '../components/fields';
 import { WorkProgress } from '../components/work-progress';
+import { FileHandlersContext } from '../context/file-handlers';
 import { useLab } from '../context/lab-context';
 import { useCanAct, usePage } from '../context/page-context';
 import { toValueInput } from '../format/values';
@@ -134,16 +135,17 @@ interface ParseResult {
 
 /** While `isReading`, `parsed` is the result for the earlier options, if there is one. */
 function useParsedFile(options: ImportOptions) {
+  const { createWorker } = useContext(FileHandlersContext);
   const [result, setResult] = useState<ParseResult>();
   useEffect(() => {
     let isCurrent = true;
-    void readDataInWorker(options)
+    void readDataInWorker(createWorker, options)
       .catch(thrownMessage)
       .then((parsed) => isCurrent && setResult({ options, parsed }));
     return () => {
       isCurrent = false;
     };
-  }, [options]);
+  }, [createWorker, options]);
   return { parsed: result?.parsed, isReading: result?.options !== options };
 }
 

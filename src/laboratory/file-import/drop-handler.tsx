@@ -1,9 +1,12 @@
 // Opens files dropped on the page.
-import { useEffect, useState } from 'react';
+
+import { useContext, useEffect, useState } from 'react';
 import { getDroppedItems } from '../browser/dropped-items';
+import { FileHandlersContext } from '../context/file-handlers';
 import { openDropped } from './open-dropped';
 
 export function DropHandler() {
+  const handlers = useContext(FileHandlersContext);
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
@@ -19,7 +22,7 @@ export function DropHandler() {
       const dropped = event.dataTransfer === null ? [] : getDroppedItems(event.dataTransfer);
       if (dropped.length === 0) return;
       event.preventDefault();
-      void openDropped(dropped);
+      void openDropped(handlers, dropped);
     };
     const listening = new AbortController();
     const { signal } = listening;
@@ -27,7 +30,7 @@ export function DropHandler() {
     window.addEventListener('dragleave', onDragLeave, { signal });
     window.addEventListener('drop', onDrop, { signal });
     return () => listening.abort();
-  }, []);
+  }, [handlers]);
   if (!isOver) return null;
   return (
     <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-xl border-2 border-dashed border-accent bg-stage/85">

@@ -1,5 +1,6 @@
 // Shows an imported log or history as a space-time diagram. A history also gets a linearizability verdict.
-import { useEffect, useMemo, useRef, useState } from 'react';
+
+import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { thrownMessage } from '#base/lab-error.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
@@ -16,6 +17,7 @@ import { filterRows, type SpaceTime } from '#simulator/interop/histories/space-t
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { Checkbox, Input, Labelled, Select } from '../components/fields';
+import { FileHandlersContext } from '../context/file-handlers';
 import { SpaceTimeDiagram } from '../views/space-time/space-time-diagram';
 import { FormatField } from './format-field';
 
@@ -133,6 +135,7 @@ interface CheckState {
  * changes. `cancel` keeps the smallest counterexample so far.
  */
 function useHistoryCheck(initial: string | undefined): CheckState & { readonly cancel: () => void } {
+  const { createWorker } = useContext(FileHandlersContext);
   const [state, setState] = useState<CheckState>({});
   const controller = useRef<AbortController>(undefined);
   useEffect(() => {
@@ -144,12 +147,12 @@ function useHistoryCheck(initial: string | undefined): CheckState & { readonly c
     };
     const check = async (): Promise<void> => {
       setStateIfCurrent({});
-      const verdict = await checkHistoryInWorker(initial);
+      const verdict = await checkHistoryInWorker(createWorker, initial);
       setStateIfCurrent({ verdict });
       if (verdict?.valid !== false || !isCurrent) return;
       const onProgress = (minimisation: Minimisation): void => setStateIfCurrent({ verdict, minimisation });
       onProgress(
-        await runMinimisation(minimiseInWorker, {
+        await runMinimisation(() => minimiseInWorker(createWorker), {
           signal: own.signal,
           budgetSeconds: DEFAULT_BUDGET_SECONDS,
           onProgress,
@@ -164,6 +167,6 @@ function useHistoryCheck(initial: string | undefined): CheckState & { readonly c
       isCurrent = false;
       own.abort();
     };
-  }, [initial]);
+  }, [createWorker, initial]);
   return { ...state, cancel: () => controller.current?.abort() };
 }

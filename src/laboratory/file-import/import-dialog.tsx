@@ -1,12 +1,13 @@
 // The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
 
-import { useEffect, useState } from 'react';
+import { useContext, useEffect, useState } from 'react';
 import { MAX_DATA_MIB, MAX_ENTRIES } from '#simulator/interop/data/data-file.ts';
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { EncodingField } from '../components/encoding-field';
 import { FileButton } from '../components/fields';
 import { WorkProgress } from '../components/work-progress';
+import { FileHandlersContext } from '../context/file-handlers';
 import { DataPreview } from './data-preview';
 import { FormatField } from './format-field';
 import { HistoryDialog } from './history-dialog';
@@ -39,6 +40,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
+  const handlers = useContext(FileHandlersContext);
   return (
     <DialogFrame
       title="Import data"
@@ -47,7 +49,7 @@ function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
-          <FileButton look="primary" label="Data file" onFiles={([file]) => void openDropped([file])}>
+          <FileButton look="primary" label="Data file" onFiles={([file]) => void openDropped(handlers, [file])}>
             Choose a file…
           </FileButton>
         </>
@@ -66,6 +68,7 @@ function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
+  const handlers = useContext(FileHandlersContext);
   const [encoding, setEncoding] = useState('');
   const { name, opened } = file;
   if ('is' in opened && opened.is === 'data')
@@ -74,7 +77,7 @@ function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; read
     return <HistoryDialog name={name} file={opened.history} isCheckable={opened.isCheckable} onClose={onClose} />;
   const chooseEncoding = (chosen: string): void => {
     setEncoding(chosen);
-    void reopenFile(file, { encoding: chosen });
+    void reopenFile(handlers, file, { encoding: chosen });
   };
   return (
     <DialogFrame title={name} onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>

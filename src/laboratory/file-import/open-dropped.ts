@@ -2,6 +2,7 @@
 import { withChunkRetry } from '../browser/chunk-retry';
 import type { DroppedItems } from '../browser/dropped-items';
 import { withErrorToast } from '../browser/toast';
+import type { FileHandlers } from '../context/file-handlers';
 
-export const openDropped = (dropped: DroppedItems): Promise<void> =>
-  withErrorToast(async () => (await withChunkRetry(() => import('./open-files'))).openFiles(dropped));
+export const openDropped = (handlers: FileHandlers, dropped: DroppedItems): Promise<void> =>
+  withErrorToast(async () => (await withChunkRetry(() => import('./open-files'))).openFiles(handlers, dropped));

@@ -1,37 +1,40 @@
-// Opens a file according to its detected type. Runs, scripts, lessons and exercise results open alongside the main cluster; data
-// opens in the import dialog, and a conflict in the debugger. Errors appear as toasts and leave the page unchanged.
+// Opens a file according to its detected type. Runs and scripts open alongside the main cluster, data opens in the import
+// dialog, and a file of an added type goes to its opener. Errors appear as toasts and leave the page unchanged.
 
+import { assert } from '#base/assert.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import { startNarrator } from '#course/lessons/narration-client.ts';
-import { startLesson } from '#course/page/session/commands.ts';
-import { importProgress, storedProgress } from '#course/page/state/course-progress.ts';
 import { checkFileSize } from '#simulator/interop/data/data-file.ts';
 import type { FileContent } from '#simulator/interop/files/detect-file.ts';
 import { openFileInWorker, terminateFileWorker } from '#simulator/interop/files/files-client.ts';
-import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
+import type { InputFormat, OpenOptions } from '#simulator/interop/files/input-formats.ts';
+import { playScriptInWorker } from '#simulator/interop/files/script-client.ts';
 import { parseRun } from '#simulator/lab/runs/run-file.ts';
 import { currentHash, navigate } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import type { DroppedItems } from '../browser/dropped-items';
 import { toast } from '../browser/toast';
-import { lessonHash } from '../sharing/run-names-and-links';
+import type { FileHandlers } from '../context/file-handlers';
 import { openSharedRun } from '../sharing/shared-view-state';
 import { openRuns } from '../state/open-run';
-import { CLUSTER_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, isCompareRoute } from '../state/routes';
+import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../state/routes';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { readDroppedFiles } from './folder-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
 
 type UnopenedFile = Omit<SelectedFile, 'opened'>;
 
-export async function openFiles(dropped: DroppedItems): Promise<void> {
+export async function openFiles(handlers: FileHandlers, dropped: DroppedItems): Promise<void> {
   const [{ name } = { name: '' }] = dropped;
-  await withErrorToast(name, () => openContent(name, () => readDroppedContent(dropped)));
+  await withErrorToast(name, () => openContent(handlers, name, () => readDroppedContent(dropped)));
 }
 
 /** Opens a file again with the encoding or format that the user selected. */
-export async function reopenFile({ name, content, options }: UnopenedFile, change: OpenOptions): Promise<void> {
-  await withErrorToast(name, () => openContent(name, async () => content, { ...options, ...change }));
+export async function reopenFile(
+  handlers: FileHandlers,
+  { name, content, options }: UnopenedFile,
+  change: OpenOptions,
+): Promise<void> {
+  await withErrorToast(name, () => openContent(handlers, name, async () => content, { ...options, ...change }));
 }
 
 async function withErrorToast(name: string, work: () => Promise<void>): Promise<void> {
@@ -61,28 +64,12 @@ async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
 }
 
 async function openScript(name: string, text: string): Promise<void> {
-  const isOpen = await openRuns(name, {}, async (replay, signal, { confirm, report }) => {
-    const { call, terminate } = startNarrator(signal);
-    const run = await call('playScript', text, confirm, report).finally(terminate);
+  const isOpen = await openRuns(name, {}, async (replay, _signal, control) => {
+    const run = await playScriptInWorker(text, control);
     await replay({ ...run, name }, {});
     return {};
   });
   if (isOpen) useUiStore.getState().choose({ stage: 'ring', keptFigure: undefined });
-}
-
-async function openConflict(file: UnopenedFile, text: string): Promise<void> {
-  const [{ loadForm }, { importConflict }] = await withChunkRetry(() =>
-    Promise.all([import('#debugger/page/conflict-form.ts'), import('#debugger/page/conflict-import.ts')]),
-  );
-  await loadForm();
-  if (!importConflict(text, false)) throw new LabError('bad-data', 'it is not a valid conflict.');
-  navigate(DEBUG_CONFLICT_ROUTE);
-
-  const importAsData = (): void => {
-    navigate(CLUSTER_ROUTE);
-    void reopenFile(file, { format: 'json' });
-  };
-  toast(`“${file.name}” was opened as a conflict.`, { action: { label: 'Import as data', onClick: importAsData } });
 }
 
 /** Most files are read sooner, and their progress would only flash. */
@@ -114,7 +101,7 @@ function showReading(name: string): () => void {
 }
 
 /** Resolves to undefined if the user has stopped the reading, or has opened another file meanwhile. */
-async function readFile(name: string, load: () => Promise<FileContent>, options: OpenOptions) {
+async function readFile(handlers: FileHandlers, name: string, load: () => Promise<FileContent>, options: OpenOptions) {
   reading?.abort();
   const controller = new AbortController();
   const { signal } = controller;
@@ -125,7 +112,7 @@ async function readFile(name: string, load: () => Promise<FileContent>, options:
     const content = await load();
     const opened = await withChunkRetry(async () => {
       signal.throwIfAborted();
-      return openFileInWorker(name, content, options);
+      return openFileInWorker(handlers.createWorker, name, content, options);
     }).catch(problemOf);
     return signal.aborted ? undefined : { content, opened };
   } catch (thrown) {
@@ -143,8 +130,13 @@ function problemOf(thrown: unknown) {
 }
 
 /** `options` is undefined the first time a file is opened. */
-async function openContent(name: string, load: () => Promise<FileContent>, options?: OpenOptions): Promise<void> {
-  const read = await readFile(name, load, options ?? {});
+async function openContent(
+  handlers: FileHandlers,
+  name: string,
+  load: () => Promise<FileContent>,
+  options?: OpenOptions,
+): Promise<void> {
+  const read = await readFile(handlers, name, load, options ?? {});
   if (read === undefined) return;
 
   const { content, opened } = read;
@@ -159,24 +151,23 @@ async function openContent(name: string, load: () => Promise<FileContent>, optio
   }
   terminateFileWorker();
   useUiStore.getState().choose({ dialog: undefined });
-  if (opened.is === 'result') {
+  if (opened.is === 'converted') {
     await openSharedRun(opened.run);
     return;
   }
-  if (opened.is === 'conflict') {
-    await openConflict({ name, content, options: options ?? {} }, opened.text);
+  if (opened.is === 'added') {
+    const reopenAs = (format: InputFormat) =>
+      void reopenFile(handlers, { name, content, options: options ?? {} }, { format });
+    const open = (await withChunkRetry(handlers.loadOpeners))[opened.type];
+    assert(open !== undefined, 'every added type of file has an opener');
+    await open({ name, text: opened.text, reopenAs });
     return;
   }
   const { is, text } = opened;
   const title = name.replace(/\.json$/i, '');
-  if (is === 'lesson') await startLesson(text, { hash: lessonHash(text) });
-  else if (is === 'comparison' || (is !== 'progress' && isCompareRoute(currentHash()))) {
+  if (is === 'comparison' || isCompareRoute(currentHash())) {
     const { compareFile } = await withChunkRetry(() => import('../compare/comparison-source'));
     compareFile(text);
-  } else if (is === 'progress') {
-    await storedProgress.load();
-    importProgress(text);
-    toast('The progress in this file was merged with your progress in this browser.');
   } else if (is === 'script') await openScript(title, text);
   else {
     const run = parseRun(text);

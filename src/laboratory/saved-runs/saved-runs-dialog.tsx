@@ -1,17 +1,20 @@
+import { useContext } from 'react';
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { FileButton } from '../components/fields';
+import { FileHandlersContext } from '../context/file-handlers';
 import { openDropped } from '../file-import/open-dropped';
 import { openSavedRun } from './close-and-reopen';
 import { SavedRunRow } from './saved-run-row';
 import { useSavedRuns } from './use-saved-runs';
 
 export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
+  const handlers = useContext(FileHandlersContext);
   const { runs, problem, deleted, actions } = useSavedRuns();
 
   const chooseFile = ([file]: readonly [File, ...File[]]) => {
     onClose();
-    void openDropped([file]);
+    void openDropped(handlers, [file]);
   };
 
   return (

@@ -1,7 +1,7 @@
 // Exports the trace or the stored keys in other tools' formats. An incomplete export is offered, and not saved at once.
 
 import { ChevronDown } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useContext, useEffect, useRef, useState } from 'react';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '#simulator/interop/data/key-export.ts';
 import { type ExportGaps, findExportGaps } from '#simulator/interop/exporters/export-gaps.ts';
 import { EXPORT_FORMATS, EXPORTERS, type ExportFormat, exportTrace } from '#simulator/interop/exporters/exporters.ts';
@@ -14,6 +14,7 @@ import { withErrorToast } from '../browser/toast';
 import { Button } from '../components/button';
 import { Menu } from '../components/menu';
 import { MenuItem } from '../components/menu-item';
+import { FileHandlersContext } from '../context/file-handlers';
 import { useLab } from '../context/lab-context';
 import { toFileName } from '../format/file-name';
 
@@ -24,6 +25,7 @@ interface PartialExport extends ExportGaps {
 }
 
 export function ExportMenu({ name }: { readonly name: string }) {
+  const { createWorker } = useContext(FileHandlersContext);
   const lab = useLab();
   const [offer, setOffer] = useState<PartialExport>();
   const button = useRef<HTMLButtonElement>(null);
@@ -68,7 +70,11 @@ export function ExportMenu({ name }: { readonly name: string }) {
           <MenuItem
             key={form}
             onSelect={() =>
-              void saveExport(() => exportKeysInWorker(form, lab), KEY_EXPORT_FORMATS[form].type, `keys.${form}`)
+              void saveExport(
+                () => exportKeysInWorker(createWorker, form, lab),
+                KEY_EXPORT_FORMATS[form].type,
+                `keys.${form}`,
+              )
             }
           >
             {KEY_EXPORT_FORMATS[form].title}

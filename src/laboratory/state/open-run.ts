@@ -2,11 +2,11 @@
 
 import type { LabTime } from '#base/ids.ts';
 import { LabError } from '#base/lab-error.ts';
-import type { WorkControl } from '#course/lessons/narration-client.ts';
 import type { ExecutorName } from '#simulator/lab/api/lab-api.ts';
 import type { PageRun, PageRunOptions } from '#simulator/lab/browser-session/page-run.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { AutosaveRecord } from '#simulator/lab/runs/saved-runs.ts';
+import type { WorkControl } from '#simulator/lab/runs/work-control.ts';
 import { currentHash, onEntryChange } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';

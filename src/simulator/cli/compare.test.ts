@@ -1,7 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { subcommand } from './testing/subcommand';
-
-const run = subcommand('lab');
+import { lab } from './testing/plain-lab';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -10,7 +8,7 @@ afterEach(() => {
 
 async function outputOf(...options: string[]): Promise<string> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await run(['examples/siblings.json', ...options]);
+  await lab(['examples/siblings.json', ...options]);
   return String(log.mock.lastCall?.[0]);
 }
 

@@ -12,8 +12,9 @@ import { withoutReloads } from '../lab/runs/branch';
 import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { datacenterText, sidesText } from '../trace/story/statements/traffic-text';
-import type { labCommand, OptionsOf } from './command-options';
+import type { labCommand } from './command-options';
 import { type OutputFiles, tablesLike } from './output-files';
+import type { OptionsOf } from './shared-options';
 
 type Input = Run | DetectedFile | undefined;
 

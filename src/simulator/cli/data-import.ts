@@ -15,6 +15,7 @@ import {
 } from '../interop/data/data-file';
 import { putEntries } from '../interop/data/put-entries';
 import { type DetectedFile, detectFile } from '../interop/files/detect-file';
+import type { FileType } from '../interop/files/file-type';
 import { INPUT_FORMATS, type InputFormat } from '../interop/files/input-formats';
 import type { Lab } from '../lab/api/lab-api';
 import { MAX_INPUT_MIB, readBytes } from './files';
@@ -40,6 +41,7 @@ const NUMBERS: readonly NumberFormat[] = ['point', 'comma', 'digits', 'text'];
 /** Reads a file or directory and detects its type. Throws a LabError that names the path. */
 export async function readInputFile(
   path: string,
+  types: readonly FileType[],
   { encoding, format: formatName }: DataOptions,
   expectsScript = true,
 ): Promise<DetectedFile> {
@@ -53,14 +55,11 @@ export async function readInputFile(
 
   const content = found?.isDirectory() ? await readFolder(path) : await readBytes(path);
   const file = await withPathInErrors(path, () =>
-    detectFile(basename(path), content, { encoding, format, option: '--encoding', expectsScript }),
+    detectFile(basename(path), content, { types, encoding, format, option: '--encoding', expectsScript }),
   );
-  if (file.is !== 'conflict') return file;
-
-  throw new LabError(
-    'bad-data',
-    `${path} is a conflict. Check it with check-merge, or drop it on the page to debug it. To store its fields as keys, give it to --data and add --format json.`,
-  );
+  const type = types.find(({ name }) => file.is === 'added' && name === file.type);
+  if (type?.labAdvice !== undefined) throw new LabError('bad-data', `${path} is a ${type.name}. ${type.labAdvice}`);
+  return file;
 }
 
 /** Reads the top-level files only, because LevelDB does not use subdirectories. */
@@ -69,12 +68,12 @@ async function readFolder(path: string): Promise<[name: string, bytes: Uint8Arra
   return Promise.all(files.map(async ({ name }) => [name, await readBytes(join(path, name))]));
 }
 
-export async function readDataFile(path: string, options: DataOptions): Promise<Data> {
-  const file = await readInputFile(path, options, false);
+export async function readDataFile(path: string, types: readonly FileType[], options: DataOptions): Promise<Data> {
+  const file = await readInputFile(path, types, options, false);
   if (file.is === 'data') return parseDataFile(path, file.data, options);
   throw new LabError(
     'bad-data',
-    `${path} is a ${file.is}, but --data needs a file of keys and values. If it is one, name its format with --format.`,
+    `${path} is a ${file.is === 'added' ? file.type : file.is}, but --data needs a file of keys and values. If it is one, name its format with --format.`,
   );
 }
 

@@ -5,9 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from './testing/command-folder';
-import { subcommand } from './testing/subcommand';
-
-const run = subcommand('lab');
+import { lab } from './testing/plain-lab';
 
 interface Case {
   readonly file: string;
@@ -29,7 +27,7 @@ const CASES: Case[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8')
 async function runLab(...args: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
-    await run(args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)));
+    await lab(args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)));
     return { exit: process.exitCode ?? 0, output: log.mock.calls.join('\n') };
   } finally {
     log.mockRestore();

@@ -2,8 +2,9 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import type { OptionsOf, pageCommand } from './command-options';
+import type { pageCommand } from './command-options';
 import { servePage } from './page.mjs';
+import type { OptionsOf } from './shared-options';
 
 export const pageFolder = (): string =>
   join(dirname(fileURLToPath(import.meta.resolve('ringside-lab/package.json'))), 'dist');

@@ -4,11 +4,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { TRACE_LIMITS } from '../trace/log/trace-log';
 import { commandFolder } from './testing/command-folder';
-import { subcommand } from './testing/subcommand';
+import { lab } from './testing/plain-lab';
 
-const lab = subcommand('lab');
-
-const CONFLICT = { base: { stock: 10 }, local: { stock: 7 }, remote: { stock: 12 } };
 const script = (...steps: object[]): string => JSON.stringify({ config: { nodes: 3 }, steps });
 
 it.each([
@@ -32,23 +29,18 @@ it.each([
   expect(read('keys.csv').match(/(?<=\n)\w+/g)).toEqual(keys);
 });
 
-it('--data reads an object of objects on one line, and a conflict only with --format', async () => {
+it('--data reads an object of objects on one line', async () => {
   const { run } = commandFolder({
     'get.json': script({ get: 'alice' }),
     'ages.json': '{"alice":{"age":30},"bob":{"age":41}}',
-    'conflict.json': JSON.stringify(CONFLICT),
   });
 
   expect((await run(lab, './get.json --data ./ages.json')).stdout).toMatch(/2 keys put.*\{"age":30\}/s);
-  await expect(run(lab, './get.json --data ./conflict.json')).rejects.toThrow('--format json');
-  expect((await run(lab, './get.json --data ./conflict.json --format json')).stdout).toContain('3 keys put');
 });
 
 const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
 
 it.each([
-  ['one-line.json', JSON.stringify(CONFLICT), 'is a conflict. Check it with check-merge'],
-  ['pretty.json', JSON.stringify(CONFLICT, undefined, 4), 'is a conflict. Check it with check-merge'],
   ['deep.edn', `[{:process 0 :type :invoke :f :write :value ${nested(20_000)}}]`, 'nested more than 1000 deep'],
   ['deep.jsonl', `{"process":0,"type":"invoke","value":${nested(20_000)}}\n`.repeat(2), 'nested more than 1000 deep'],
   ['cut-off.txt', '[{"id":"a","stats":{"views":3}},{"id":"b","stats":{"views":5}},{"id', 'invalid JSON'],

@@ -1,6 +1,5 @@
-// The files that the `lab` subcommand writes after a run: the run itself, a draft lesson and the exports.
+// The files that the `lab` subcommand writes after a run: the run itself, its drafts and the exports.
 import { LabError } from '#base/lab-error.ts';
-import { lessonFromRun } from '#course/lessons/lesson-from-run.ts';
 import { exportAllDisks } from '../interop/data/key-export';
 import { keysAsCsv, keysAsJson } from '../interop/data/ringside-format';
 import { storedKeysOnDisks } from '../interop/data/stored-keys';
@@ -10,7 +9,7 @@ import { EXPORT_FORMATS, type ExportFormat, exportTrace } from '../interop/expor
 import type { ObservableLab } from '../lab/api/lab-api';
 import { captureRun, serialiseRun } from '../lab/runs/run-file';
 import type { LabEvent } from '../trace/events/event';
-import type { labCommand, OptionsOf } from './command-options';
+import type { labCommand } from './command-options';
 import type { EventRecorder } from './event-recorder';
 import {
   type FileKind,
@@ -21,6 +20,8 @@ import {
   ringsideFiles,
   tablesLike,
 } from './output-files';
+import type { PlayableFormat } from './playable-format';
+import type { OptionsOf } from './shared-options';
 
 const REQUEST_TABLES = tablesLike('a table of requests', exportCsv([]));
 
@@ -29,8 +30,6 @@ const histories = (name: string, operation: string): FileKind =>
   filesMatching(name, new RegExp(String.raw`^\{:index 0 :type :invoke :process \d+ :f :(${operation}) `));
 
 const FILE_KINDS = {
-  save: RUN_FILES,
-  lesson: { ...ringsideFiles('a lesson', 'lesson'), ifDifferent: 'refuse' },
   keysCsv: tablesLike('a table of keys', keysAsCsv([])),
   keysJson: ringsideFiles('a JSON export of keys', 'data'),
   csv: REQUEST_TABLES,
@@ -47,35 +46,54 @@ const FILE_KINDS = {
   otlp: filesMatching('an OTLP export', /^\{"resourceSpans":/),
 } satisfies Record<ExportFormat, FileKind> & Record<string, FileKind>;
 
-type OutputOption = keyof typeof FILE_KINDS;
-export type LabOutputs = ReadonlyMap<OutputOption, OutputFile>;
+type ExportOption = keyof typeof FILE_KINDS;
+
+export interface LabOutputs {
+  readonly run: OutputFile | undefined;
+  readonly drafts: ReadonlyMap<PlayableFormat, OutputFile>;
+  readonly exports: ReadonlyMap<ExportOption, OutputFile>;
+}
 
 /** Rejects with LabError `not-written`. */
 export async function reserveLabOutputs(
   files: OutputFiles,
   options: OptionsOf<typeof labCommand>,
+  formats: readonly PlayableFormat[],
 ): Promise<LabOutputs> {
-  const paths = { ...options, csv: options.saveCsv, 'decimal-comma-csv': options.decimalCommaCsv };
-  const outputs = new Map<OutputOption, OutputFile>();
-  for (const option of Object.keys(FILE_KINDS) as OutputOption[]) {
-    const path = paths[option];
-    if (path !== undefined) outputs.set(option, await files.reserve(path, FILE_KINDS[option]));
+  const run = await files.reserveIfGiven(options.save, RUN_FILES);
+
+  const given = new Map<string, unknown>(Object.entries(options));
+  const drafts = new Map<PlayableFormat, OutputFile>();
+  for (const format of formats) {
+    const path = given.get(format.name);
+    const kind: FileKind = { ...ringsideFiles(`a ${format.name}`, format.name), ifDifferent: 'refuse' };
+    if (typeof path === 'string') drafts.set(format, await files.reserve(path, kind));
   }
-  return outputs;
+
+  const paths = { ...options, csv: options.saveCsv, 'decimal-comma-csv': options.decimalCommaCsv };
+  const exports = new Map<ExportOption, OutputFile>();
+  for (const option of Object.keys(FILE_KINDS) as ExportOption[]) {
+    const path = paths[option];
+    if (path !== undefined) exports.set(option, await files.reserve(path, FILE_KINDS[option]));
+  }
+  return { run, drafts, exports };
 }
 
-/** Rejects with LabError `not-written`, before it writes any file, if an export is incomplete or the lesson differs. */
-export async function writeLabOutputs(lab: ObservableLab, recorder: EventRecorder, outputs: LabOutputs): Promise<void> {
-  const formats = EXPORT_FORMATS.filter((format) => outputs.has(format));
+/** Rejects with LabError `not-written`, before it writes any file, if an export is incomplete or a draft differs. */
+export async function writeLabOutputs(
+  lab: ObservableLab,
+  recorder: EventRecorder,
+  { run, drafts, exports }: LabOutputs,
+): Promise<void> {
+  const formats = EXPORT_FORMATS.filter((format) => exports.has(format));
   const events = formats.length === 0 ? [] : eventsToExport(recorder);
   const storedKeys = async () => storedKeysOnDisks(await exportAllDisks(lab), lab.config);
-  const lesson = async () => lessonFromRun(await captureRun(lab), lab.view('requests').recent);
 
-  await outputs.get('lesson')?.write(`${JSON.stringify(await lesson(), undefined, 2)}\n`);
-  await outputs.get('save')?.write(serialiseRun(await captureRun(lab)));
-  for (const format of formats) await outputs.get(format)?.write(await exportTrace(format, events, Date.now()));
-  await outputs.get('keysCsv')?.write(keysAsCsv(await storedKeys()));
-  await outputs.get('keysJson')?.write(keysAsJson(await storedKeys()));
+  for (const [format, file] of drafts) await file.write(`${JSON.stringify(await format.draft(lab), undefined, 2)}\n`);
+  await run?.write(serialiseRun(await captureRun(lab)));
+  for (const format of formats) await exports.get(format)?.write(await exportTrace(format, events, Date.now()));
+  await exports.get('keysCsv')?.write(keysAsCsv(await storedKeys()));
+  await exports.get('keysJson')?.write(keysAsJson(await storedKeys()));
 }
 
 function eventsToExport(recorder: EventRecorder): readonly LabEvent[] {

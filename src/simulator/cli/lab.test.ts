@@ -4,60 +4,14 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { assert } from '#base/assert.ts';
 import * as invariants from '#store/protocol/versions/invariants.ts';
-import { encodeLessonLink } from '../lab/runs/run-link';
-import { subcommand } from './testing/subcommand';
+import { lab } from './testing/plain-lab';
 
-const run = subcommand('lab');
-
-const folder = mkdtempSync(join(tmpdir(), 'ringside-lesson-'));
-const lessonFile = join(folder, 'lesson.json');
-const tableFile = join(folder, 'table.csv');
+const folder = mkdtempSync(join(tmpdir(), 'ringside-lab-'));
 
 afterEach(() => {
   vi.restoreAllMocks();
   process.exitCode = undefined;
   rmSync(folder, { recursive: true, force: true });
-});
-
-async function outputOf(confirm: string): Promise<readonly string[]> {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const ask = {
-    question: 'Who has it?',
-    answers: [
-      { answer: 'nobody', if: 'holders(first.key).count = 0' },
-      { answer: 'three nodes', if: 'holders(first.key).count = 3' },
-    ],
-    because: 'N is 3.',
-  };
-  const step = { ask, do: [{ put: ['cart', 'pen'], as: 'first' }], say: '{first.value} is there.', confirm: [confirm] };
-  const words = { name: 'one', title: 'One', about: 'It', part: 'Mine', minutes: 1, try: 'Go on.' };
-  writeFileSync(lessonFile, JSON.stringify({ format: 'ringside-lesson', version: 1, ...words, steps: [step] }));
-  await run([lessonFile, '--save-csv', tableFile]);
-  return log.mock.calls.map(([line]) => String(line));
-}
-
-test('the lab command prints a lesson’s question and answer, and exits with 1 if a lesson assertion fails', async () => {
-  const lines = await outputOf('first.ok');
-  expect(lines).toEqual(
-    expect.arrayContaining(['One', 'Who has it?', '  ✓ B. three nodes', 'pen is there.', 'Try: Go on.']),
-  );
-  expect(process.exitCode).toBeUndefined();
-  expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
-  rmSync(tableFile);
-  expect(await outputOf('not first.ok')).toContain('✗ not first.ok: it is false');
-  expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
-  expect(process.exitCode).toBe(1);
-});
-
-test('the lab command opens a lesson link, and rejects a link that holds neither a run nor a lesson', async () => {
-  mkdirSync(folder, { recursive: true });
-  await outputOf('first.ok');
-  const link = `http://localhost:4173/#${encodeLessonLink(readFileSync(lessonFile, 'utf8'))}`;
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  log.mockClear();
-  await run([link]);
-  expect(log.mock.calls.map(([line]) => line)).toContain('pen is there.');
-  await expect(run(['http://localhost:4173/'])).rejects.toThrow('contains no run');
 });
 
 test('the lab command reports the path and the reason when a file cannot be written', async () => {
@@ -66,7 +20,7 @@ test('the lab command reports the path and the reason when a file cannot be writ
   const script = join(folder, 'script.json');
   writeFileSync(script, '{"steps":[]}');
   const nowhere = join(folder, 'none', 'run.json');
-  await expect(run([script, '--save', nowhere])).rejects.toThrow(
+  await expect(lab([script, '--save', nowhere])).rejects.toThrow(
     `${nowhere} cannot be written: there is no such folder.`,
   );
 });
@@ -77,7 +31,7 @@ test('the lab command imports data before running the script, and exports the st
   const [script, people, out] = ['script.json', 'people.csv', 'out.json'].map((name) => join(folder, name));
   writeFileSync(script ?? '', '{"steps":[{"put":["u1","x"],"client":"import"}]}');
   writeFileSync(people ?? '', 'name;ID;Ort\nZoë;u1;\nJo;u2;Köln\n;;\nAl;;Ulm\n');
-  await run([script ?? '', '--data', people ?? '', '--key-column', 'id', '--keys-json', out ?? '']);
+  await lab([script ?? '', '--data', people ?? '', '--key-column', 'id', '--keys-json', out ?? '']);
   const { keys } = JSON.parse(readFileSync(out ?? '', 'utf8'));
   expect(keys).toEqual([
     { key: 'u1', value: 'x' },
@@ -86,18 +40,18 @@ test('the lab command imports data before running the script, and exports the st
   const lines = log.mock.calls.map(([line]) => String(line));
   expect(lines.slice(0, 2)).toEqual(['people.csv: 2 keys put, 1 skipped', '  row 5: it has no key']);
   writeFileSync(script ?? '', '{"cart:1":["pen"]}');
-  await expect(run([script ?? ''])).rejects.toThrow(`For keys and values: --data ${script}`);
-  await expect(run([people ?? '', '--key-column', 'Id-Nr'])).rejects.toThrow('it has no column “Id-Nr”');
+  await expect(lab([script ?? ''])).rejects.toThrow(`For keys and values: --data ${script}`);
+  await expect(lab([people ?? '', '--key-column', 'Id-Nr'])).rejects.toThrow('it has no column “Id-Nr”');
 });
 
 test('the lab command prints the beats of a run with --story, as text and as JSON', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  await run(['examples/hinted-handoff.json', '--story']);
+  await lab(['examples/hinted-handoff.json', '--story']);
   const lines = log.mock.calls.map(([line]) => String(line));
   expect(lines).toContainEqual(
     expect.stringMatching(/^ +[\d.]+ s {2}n\d has acknowledged the hint, so n\d deletes it\.$/),
   );
-  await run(['examples/hinted-handoff.json', '--story', '--json']);
+  await lab(['examples/hinted-handoff.json', '--story', '--json']);
   const { story } = JSON.parse(String(log.mock.lastCall?.[0]));
   expect(
     story.flatMap(({ text, detail = [] }: { text: string; detail?: string | string[] }) => [text, detail].flat()),
@@ -112,11 +66,11 @@ test('a failed assertion of a node fails the lab command, with the seed and a li
   mkdirSync(folder, { recursive: true });
   writeFileSync(script, '{ "seed": 41, "steps": [{ "put": ["cart", "pen"] }] }');
 
-  await run([script]);
+  await lab([script]);
   expect(process.exitCode).toBe(1);
 
   const report = /has stopped: .*“planted”.*seed 41.*\nReplay this run: (\S+)$/;
   const [, link = ''] = report.exec(error.mock.lastCall?.[0]) ?? [];
-  await run([link]);
+  await lab([link]);
   expect(error.mock.calls).toEqual([[expect.stringMatching(report)], [expect.stringMatching(report)]]);
 });

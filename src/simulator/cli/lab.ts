@@ -1,19 +1,19 @@
-// The `lab` subcommand: runs a script, replays a saved run or prints a lesson, all in this process. With --check it
-// exits non-zero if the run violates a guarantee of its settings.
+// The `lab` subcommand: runs a script, replays a saved run or plays a file of an added format, all in this process. With
+// --check it exits non-zero if the run violates a guarantee of its settings.
 
 import { LabError } from '#base/lab-error.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
-import { type PlayResult, playLesson } from '#course/cli/play-lesson.ts';
 import { linkedComparisonText } from '../analysis/comparison/experiments';
 import { EXPORT_FORMATS, EXPORTERS } from '../interop/exporters/exporters';
 import type { DetectedFile } from '../interop/files/detect-file';
+import type { FileType } from '../interop/files/file-type';
 import type { Lab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
 import { create, replay } from '../lab/node-lab';
 import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
 import { matchesTraceHash, mismatchText, parseRun, type Run as SavedRun, sessionNumberOf } from '../lab/runs/run-file';
-import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
+import { decodeRunLink } from '../lab/runs/run-link';
 import { looksLikeScript, parseScript, runScript, stepText } from '../lab/scripts/script';
 import { workOfScript } from '../lab/scripts/script-work';
 import type { LabEvent } from '../trace/events/event';
@@ -22,7 +22,7 @@ import { RECORD_EVENTS } from '../trace/projections/records';
 import type { Beat } from '../trace/story/beat';
 import { beatsOf } from '../trace/story/story';
 import { momentText, timeSpanText } from '../trace/text/units';
-import type { labCommand, OptionsOf } from './command-options';
+import type { labCommand } from './command-options';
 import { printComparison } from './compare';
 import {
   type Data,
@@ -36,21 +36,32 @@ import { EventRecorder } from './event-recorder';
 import { printHistoryReport } from './history-report';
 import { type LabOutputs, reserveLabOutputs, writeLabOutputs } from './lab-outputs';
 import { OutputFiles } from './output-files';
+import type { PlayableFormat, PlayResult } from './playable-format';
+import type { OptionsOf } from './shared-options';
 import { printWarning } from './terminal';
 import { explain } from './why';
 
 type Options = OptionsOf<typeof labCommand>;
 
+/** What the other products add to the subcommand. */
+interface Additions {
+  readonly fileTypes: readonly FileType[];
+  /** The same as `labCommand` was given. */
+  readonly formats: readonly PlayableFormat[];
+}
+
 const COMPARISON_OPTIONS: readonly (keyof Options)[] = ['vary', 'seeds', 'seed', 'json', 'saveCsv', 'encoding'];
 const HISTORY_OPTIONS: readonly (keyof Options)[] = ['json', 'check', 'initial', 'budget', 'format', 'encoding'];
 
-export async function run(path: string | undefined, values: Options): Promise<void> {
+export async function run(path: string | undefined, values: Options, added: Additions): Promise<void> {
   const { seed: givenSeed, data: dataPaths = [] } = values;
-  if (path === undefined && dataPaths.length === 0)
-    throw new LabError('usage', 'Name a script, lesson, run, link or data file. Add --help to see the options.');
+  if (path === undefined && dataPaths.length === 0) {
+    const inputs = ['script', ...added.formats.map(({ name }) => name), 'run', 'link'].join(', ');
+    throw new LabError('usage', `Name a ${inputs} or data file. Add --help to see the options.`);
+  }
 
   const linked = path === undefined ? undefined : decodeRunLink(path);
-  const file = path === undefined || linked !== undefined ? undefined : await loadInput(path, values);
+  const file = path === undefined || linked !== undefined ? undefined : await loadInput(path, values, added);
   const isComparison = file?.is === 'comparison' || (values.vary ?? values.seeds) !== undefined;
   const files = new OutputFiles([path, ...dataPaths]);
   if (isComparison) {
@@ -63,12 +74,13 @@ export async function run(path: string | undefined, values: Options): Promise<vo
     await printHistoryReport(path, file, values);
     return;
   }
-  const outputs = await reserveLabOutputs(files, values);
+  const outputs = await reserveLabOutputs(files, values, added.formats);
   const recorder = new EventRecorder(eventsNeededBy(outputs, values));
   const { lab, saved, data, lines, hasFailed } = await playInput(
     { path, linked, file },
     { givenSeed, recorder },
     values,
+    added,
   );
   const { seed } = lab;
   const traceHash = await lab.traceHash();
@@ -132,7 +144,7 @@ function rejectOtherOptions(values: Options, allowed: readonly string[], where: 
 
 /** Selects the events from which the requested exports and story are made. */
 function eventsNeededBy(outputs: LabOutputs, values: Options): (event: LabEvent) => boolean {
-  const reads = EXPORT_FORMATS.flatMap((format) => (outputs.has(format) ? EXPORTERS[format].reads : []));
+  const reads = EXPORT_FORMATS.flatMap((format) => (outputs.exports.has(format) ? EXPORTERS[format].reads : []));
   if (values.story || reads.some((part) => part !== 'requests')) return () => true;
   return ({ kind }) => reads.length > 0 && RECORD_EVENTS.has(kind);
 }
@@ -156,10 +168,12 @@ const storyOf = (events: readonly LabEvent[]) =>
     .filter(({ kind }) => kind !== 'log-appended')
     .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 
-/** Loads a file, or the lesson or comparison in a link. */
-async function loadInput(path: string, options: DataOptions): Promise<DetectedFile> {
-  const lesson = decodeLessonLink(path);
-  if (lesson !== undefined) return { is: 'lesson', text: lesson };
+/** Loads a file, or the file or comparison in a link. */
+async function loadInput(path: string, options: DataOptions, { fileTypes, formats }: Additions): Promise<DetectedFile> {
+  for (const format of formats) {
+    const text = await format.decodeLink(path);
+    if (text !== undefined) return { is: 'added', type: format.name, text };
+  }
   const comparison = linkedComparisonText(path);
   if (comparison !== undefined) return { is: 'comparison', text: comparison };
   if (/^https?:/i.test(path))
@@ -167,7 +181,7 @@ async function loadInput(path: string, options: DataOptions): Promise<DetectedFi
       'no-run',
       `${path} contains no run: copy the whole link, in quotes, including the part after #.`,
     );
-  return readInputFile(path, options);
+  return readInputFile(path, fileTypes, options);
 }
 
 interface Input {
@@ -181,16 +195,26 @@ interface PlayOptions {
   readonly recorder: EventRecorder;
 }
 
-async function playInput({ path, linked, file }: Input, options: PlayOptions, given: Options): Promise<PlayResult> {
-  const data = await Promise.all((given.data ?? []).map((file) => readDataFile(file, given)));
+async function playInput(
+  { path, linked, file }: Input,
+  options: PlayOptions,
+  given: Options,
+  { fileTypes, formats }: Additions,
+): Promise<PlayResult> {
+  const data = await Promise.all((given.data ?? []).map((file) => readDataFile(file, fileTypes, given)));
   if (path === undefined) return playScript(parseScript(EMPTY), options, data);
   if (file?.is === 'data')
     return playScript(parseScript(EMPTY), options, [await parseDataFile(path, file.data, given), ...data]);
   if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), options, data);
-  if (data.length > 0)
-    throw new LabError('usage', 'Data can be loaded only before a script: a run or lesson includes its own data.');
+  if (data.length > 0) {
+    const others = ['run', ...formats.map(({ name }) => name)].join(' or ');
+    throw new LabError('usage', `Data can be loaded only before a script: a ${others} includes its own data.`);
+  }
   if (linked !== undefined) return playRun(linked, options);
-  if (file?.is === 'lesson') return playLesson(file.text, options.givenSeed, options.recorder);
+  if (file?.is === 'added') {
+    const format = formats.find(({ name }) => name === file.type);
+    if (format !== undefined) return format.play(file.text, options.givenSeed, options.recorder);
+  }
   return playRun(parseRun(file?.text ?? ''), options);
 }
 

@@ -1,9 +1,7 @@
 // What `lab` says of runs that once got two answers. The sweep in request-accounting tests each kind at random.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { subcommand } from './testing/subcommand';
-
-const run = subcommand('lab');
+import { lab } from './testing/plain-lab';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -16,7 +14,7 @@ async function outputOf(name: string, ...options: string[]): Promise<string> {
     .mockClear()
     .mockImplementation(() => undefined);
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  await run([fixturePath('requests', `${name}.json`), ...options]);
+  await lab([fixturePath('requests', `${name}.json`), ...options]);
   return log.mock.calls.join('\n');
 }
 

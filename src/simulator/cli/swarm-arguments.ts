@@ -5,8 +5,9 @@ import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { type Plan, parsePlan } from '../swarm/plan';
 import type { SeedOptions } from '../swarm/run-seed';
 import { SCENARIO_NAMES } from '../swarm/scenarios';
-import type { OptionsOf, swarmCommand } from './command-options';
+import type { swarmCommand } from './command-options';
 import { parseJsonInput, readText } from './files';
+import type { OptionsOf } from './shared-options';
 
 const DEFAULT_SEEDS = '1..200';
 

@@ -17,8 +17,9 @@ import {
   type SeedOptions,
   type SeedReport,
 } from '../swarm/run-seed';
-import type { OptionsOf, swarmCommand } from './command-options';
+import type { swarmCommand } from './command-options';
 import { type FileKind, filesMatching, OutputFiles } from './output-files';
+import type { OptionsOf } from './shared-options';
 import { parseSwarmArguments, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
 const PROGRESS_EVERY_MS = 10_000;

@@ -1,9 +1,7 @@
 // What `lab` says of runs that it once described wrongly, incompletely or at too great a length.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { subcommand } from './testing/subcommand';
-
-const run = subcommand('lab');
+import { lab } from './testing/plain-lab';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -14,7 +12,7 @@ async function outputOf(name: string, ...options: string[]): Promise<string> {
   const lines: string[] = [];
   for (const method of ['log', 'warn'] as const)
     vi.spyOn(console, method).mockImplementation((line) => void lines.push(line));
-  await run([fixturePath('why', `${name}.json`), ...options]);
+  await lab([fixturePath('why', `${name}.json`), ...options]);
   return lines.join('\n').replace(/ {2,}/g, ' | ');
 }
 

@@ -1,21 +1,20 @@
-// Runs designs in workers and keeps their results, for Compare, design tasks and a lesson's plot of all designs.
+// Runs designs in workers and keeps their results, for Compare and Why?.
 
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import { textDigest } from '#base/sha256.ts';
-import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
+import { connectWorker, type WorkerApi, type WorkerClient } from '../../lab/workers/worker-rpc';
 import { type Design, type Scenario, scenarioToJson, type Timing } from '../comparison/comparison';
 import type { Limit } from '../comparison/limit-schema';
 import type { Measurement } from '../comparison/run-design';
 import type { DesignWorker } from './design.worker';
 
-type Client = WorkerClient<DesignWorker>;
-
-export interface Job<Result = unknown> {
+/** `Api` is that of the pool's workers. */
+export interface Job<Result = unknown, Api extends WorkerApi = DesignWorker> {
   /** Jobs with the same id have the same result. */
   readonly id: string;
   /** A large result is kept only while its job is wanted. */
   readonly isLarge?: boolean;
-  run(worker: Client, onProgress: (done: number, partial?: Result) => void): Promise<Result>;
+  run(worker: WorkerClient<Api>, onProgress: (done: number, partial?: Result) => void): Promise<Result>;
 }
 
 export interface JobState<Result = unknown> {
@@ -53,7 +52,7 @@ export function jobsFor(scenario: Scenario, timing?: Timing) {
     }),
     counted: (design: Design, seed: number) => ({
       id: idOf(design, seed),
-      async run(worker: Client) {
+      async run(worker: WorkerClient<DesignWorker>) {
         const measurement = await worker.call('runDesign', scenario, design, seed, { timing });
         const { figures, datacenters, skipped, violated } = measurement;
         return { figures, datacenters, skipped, violated };
@@ -62,16 +61,22 @@ export function jobsFor(scenario: Scenario, timing?: Timing) {
   };
 }
 
-export class DesignPool {
+export const createDesignWorker = (): Worker =>
+  new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' });
+
+export class DesignPool<Api extends WorkerApi> {
   private states: JobStates = new Map();
   /** The job that each worker is running. */
-  private readonly workers = new Map<Client, Job | undefined>();
-  private queue: Job[] = [];
+  private readonly workers = new Map<WorkerClient<Api>, Job<unknown, Api> | undefined>();
+  private queue: Job<unknown, Api>[] = [];
 
-  constructor(private readonly onChange: (states: JobStates) => void) {}
+  constructor(
+    private readonly createWorker: () => Worker,
+    private readonly onChange: (states: JobStates) => void,
+  ) {}
 
   /** Starts the jobs that have no result, in order, and stops all others. */
-  schedule(jobs: readonly Job[]): void {
+  schedule(jobs: readonly Job<unknown, Api>[]): void {
     const wanted = new Map(jobs.map((job) => [job.id, job]));
     this.stopWorkers((job) => job !== undefined && !wanted.has(job.id));
 
@@ -96,7 +101,7 @@ export class DesignPool {
     this.onChange(states);
   }
 
-  private stopWorkers(shouldStop: (job: Job | undefined) => boolean): void {
+  private stopWorkers(shouldStop: (job: Job<unknown, Api> | undefined) => boolean): void {
     for (const [worker, job] of this.workers) {
       if (!shouldStop(job)) continue;
       this.workers.delete(worker);
@@ -108,19 +113,18 @@ export class DesignPool {
     while (this.queue.length > 0) {
       const worker = [...this.workers].find(([, job]) => job === undefined)?.[0] ?? this.startWorker();
       if (worker === undefined) return;
-      void this.runJob(worker, this.queue.shift() as Job);
+      void this.runJob(worker, this.queue.shift() as Job<unknown, Api>);
     }
   }
 
   /** Returns undefined if there are enough. One processor stays free for the page and for compiling the workers' code. */
-  private startWorker(): Client | undefined {
+  private startWorker(): WorkerClient<Api> | undefined {
     if (this.workers.size >= Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1 || 1)) return undefined;
 
-    const worker = new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' });
-    return connectWorker(worker, { label: 'comparison', code: 'worker-error' });
+    return connectWorker(this.createWorker(), { label: 'comparison', code: 'worker-error' });
   }
 
-  private async runJob(worker: Client, job: Job): Promise<void> {
+  private async runJob(worker: WorkerClient<Api>, job: Job<unknown, Api>): Promise<void> {
     this.workers.set(worker, job);
     const report = (state: JobState) => {
       if (this.workers.get(worker) === job) this.update(new Map(this.states).set(job.id, state));

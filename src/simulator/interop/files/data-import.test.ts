@@ -297,12 +297,10 @@ it('the limit of an import counts entries, and not the lines or commas inside th
     expect(values(await read(text))).toEqual(Object.fromEntries(keys.map((key) => [key, note])));
 });
 
-it('detectFile distinguishes runs, lessons, results and scripts from data', () => {
+it('detectFile distinguishes runs and scripts from data', () => {
   const detectedType = (text: string): string => detectFile('x.json', utf8(text)).is;
   expect(detectedType('{ "format": "ringside-run", "version": 2 }')).toBe('run');
   expect(detectedType('[{"at":0,"command":{"kind":"Kill","node":"n1"}}]')).toBe('run');
-  expect(detectedType('{"name":"x","format": "ringside-lesson"}')).toBe('lesson');
-  expect(detectedType('{\n  "format": "ringside-result"}')).toBe('result');
   expect(detectedType('{"commands":[{"at":0}],"format":"ringside-run","version":1}')).toBe('run'); // sorted JSON fields
   expect(detectedType('{"seed":1,"steps": []}')).toBe('script');
   expect(detectedType('[{"at":"noon","command":"run"}]')).toBe('data');

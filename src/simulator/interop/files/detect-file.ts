@@ -4,7 +4,6 @@ import { beginsWith, utf8 } from '#base/bytes.ts';
 import { decodeText } from '#base/text/decode-text.ts';
 import { tryParseJson } from '#base/text/json-text.ts';
 import { isZip } from '#base/zip-entries.ts';
-import { isLessonText } from '#course/lessons/lesson.ts';
 import { looksLikeScript } from '../../lab/scripts/script';
 import { parseCouchDbExport } from '../data/couchdb';
 import { parseCsvRows } from '../data/csv-rows';
@@ -21,6 +20,7 @@ import { isRingsideCsv, keysFromJson, keysFromTable } from '../data/ringside-for
 import { readTable } from '../data/table';
 import { detectHistoryFormat, type HistorySource } from '../histories/history-file';
 import { decodeJepsenLog } from '../histories/jepsen-events';
+import type { FileType } from './file-type';
 import type { InputFormat, OpenOptions } from './input-formats';
 
 const FIRST = /^\s*\{[^{[]*"format"\s*:\s*"ringside-(\w+)"/;
@@ -28,14 +28,27 @@ const MAX_INTRODUCTION_LINES = 4;
 
 /** Only data files are parsed here. Other files are returned as text for their own parsers. */
 export type DetectedFile =
-  RingsideFile | ({ readonly is: 'history' } & HistorySource) | { readonly is: 'data'; readonly data: DataFile };
+  | RingsideFile
+  | AddedFile
+  | ({ readonly is: 'history' } & HistorySource)
+  | { readonly is: 'data'; readonly data: DataFile };
 
 export interface RingsideFile {
-  readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script' | 'comparison' | 'conflict';
+  readonly is: 'run' | 'script' | 'comparison';
+  readonly text: string;
+}
+
+/** A file of one of the caller's `types`. */
+export interface AddedFile {
+  readonly is: 'added';
+  /** The name of its `FileType`. */
+  readonly type: string;
   readonly text: string;
 }
 
 interface DetectOptions extends OpenOptions {
+  /** Further types to recognise. The first that matches wins. */
+  readonly types?: readonly FileType[];
   /** The name of the option that sets the encoding, to mention in error messages. */
   readonly option?: string;
   /** Treats any unrecognised JSON object as a script, even if its fields are misspelt or the `format` option is set. */
@@ -52,13 +65,15 @@ export function detectFile(name: string, bytes: FileContent, options: DetectOpti
   const unsupported = unsupportedReason(bytes);
   if (unsupported !== undefined) return rejectData(unsupported);
   const text = stripCodeFence(decodeFile(bytes, options));
-  const own = options.format === undefined || options.expectsScript ? detectRingsideFileKind(text) : undefined;
-  if (own !== undefined) return { is: own, text };
+  const { types = [] } = options;
+  const own = options.format === undefined || options.expectsScript ? detectOwnFile(text, types) : undefined;
+  if (own !== undefined) return own;
   checkFileSize(bytes.length);
   if (text.trim() === '') return rejectData('it is empty');
   if (options.format === undefined && readFormatField(text) === 'data')
     return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', keysFromJson(text)) };
-  if (options.format === undefined && isConflictFile(text)) return { is: 'conflict', text };
+  const unmarked = options.format === undefined ? types.find((type) => type.hasShape?.(text)) : undefined;
+  if (unmarked !== undefined) return addedFile(unmarked, text);
   const format = options.format ?? detectHistoryFormat(text, name);
   if (format === 'jepsen' || format === 'shiviz') return { is: 'history', format, text };
   const data = format === undefined ? detectDatabaseExport(text, name) : READERS[format](text, name);
@@ -100,40 +115,24 @@ const READERS: Readonly<
 
 const startsLikeJsonObject = (text: string): boolean => /^\s*\{\s*[^:\s]/.test(text);
 
-function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
+function detectOwnFile(text: string, types: readonly FileType[]): RingsideFile | AddedFile | undefined {
   const format = readFormatField(text);
-  if (format === 'run' || format === 'result' || format === 'progress' || format === 'lesson') return format;
-  if (format === 'comparison') return format;
-  if (format === 'assignment' || format === 'submission')
-    return rejectData(
-      'it belongs to an assignment: open it on the assignment’s page, or under “Grade submissions” on the course page',
-    );
-  if (isLessonText(text)) return 'lesson';
-  if (isCommandList(text)) return 'run';
-  return format === undefined && startsLikeJsonObject(text) && isScript(text) ? 'script' : undefined;
+  if (format === 'run' || format === 'comparison') return { is: format, text };
+
+  const marked = types.find((type) => type.isMarked?.(format, text));
+  if (marked !== undefined) return addedFile(marked, text);
+  if (isCommandList(text)) return { is: 'run', text };
+  return format === undefined && startsLikeJsonObject(text) && isScript(text) ? { is: 'script', text } : undefined;
 }
+
+const addedFile = ({ name, rejection }: FileType, text: string): AddedFile =>
+  rejection === undefined ? { is: 'added', type: name, text } : rejectData(rejection);
 
 /** Also true for invalid JSON that mentions a list of `steps`. JSON Lines are never a script. */
 function isScript(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
   const file = tryParseJson(text);
   return isObject(file) ? looksLikeScript(file) : !isJsonOrJsonLines(text);
-}
-
-/** The fields of a `check-merge` file beside its sides. */
-const CONFLICT_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];
-const CONFLICT_SETTINGS = ['imports', 'signature', 'model', 'conflicts'];
-
-/** True for an object with the sides of a conflict, and either its merge function or no field of other data. */
-function isConflictFile(text: string): boolean {
-  const file = /"(siblings|remote)"\s*:/.test(text) ? tryParseJson(text) : undefined;
-  if (!isObject(file)) return false;
-
-  const sides = Array.isArray(file.siblings) ? ['siblings'] : ['local', 'remote'];
-  if (!sides.every((name) => name in file) || !CONFLICT_FIELDS.some((name) => name in file)) return false;
-
-  const known = [...sides, ...CONFLICT_FIELDS, ...CONFLICT_SETTINGS];
-  return 'mergeFunction' in file || Object.keys(file).every((name) => known.includes(name));
 }
 
 /** Matches `commandLog()` output, and a bare list of script steps, for which the run parser has a helpful error. */

@@ -4,11 +4,11 @@ import { expose, proxy, releaseProxy, wrap } from 'comlink';
 import type { ErrorCode } from '#base/error-code.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 
-type Methods = Readonly<Record<string, (...args: never[]) => unknown>>;
+export type WorkerApi = Readonly<Record<string, (...args: never[]) => unknown>>;
 type Reply = { readonly value: unknown } | { readonly code: ErrorCode; readonly message: string };
 type Dispatch = (method: string, ...args: unknown[]) => Promise<Reply>;
 
-export interface WorkerClient<Api extends Methods> {
+export interface WorkerClient<Api extends WorkerApi> {
   /**
    * Calls a worker method; function arguments become asynchronous callbacks. Rejects with the method's LabError, or
    * with LabError `unexpected` for any other error.
@@ -24,7 +24,7 @@ export interface WorkerClient<Api extends Methods> {
 }
 
 /** Exposes the worker's methods to the page. Call it once, in the worker's entry file. */
-export function serveWorker(api: Methods): void {
+export function serveWorker(api: WorkerApi): void {
   const dispatch: Dispatch = async (method, ...args) => {
     try {
       return { value: await api[method]?.(...(args as never[])) };
@@ -39,7 +39,7 @@ export function serveWorker(api: Methods): void {
  * Connects to a worker, which the caller must construct because Vite only bundles a literal `new Worker(…)`. If the
  * worker fails, calls reject with a LabError built from `code` and `label`. Aborting `signal` terminates the worker.
  */
-export function connectWorker<Api extends Methods>(
+export function connectWorker<Api extends WorkerApi>(
   worker: Worker,
   { label, code, signal }: { readonly label: string; readonly code: ErrorCode; readonly signal?: AbortSignal },
 ): WorkerClient<Api> {

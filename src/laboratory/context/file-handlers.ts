@@ -1,0 +1,29 @@
+// How the page reads files, and opens those of the types that other products add. The application passes this in.
+import { createContext } from 'react';
+import type { CreateFileWorker } from '#simulator/interop/files/files-client.ts';
+import type { InputFormat } from '#simulator/interop/files/input-formats.ts';
+
+export interface FileToOpen {
+  readonly name: string;
+  readonly text: string;
+  /** Opens the same file again, as data in this format. */
+  readonly reopenAs: (format: InputFormat) => void;
+}
+
+/** By the name of a `FileType`. If an opener rejects, the page shows its error. */
+export type FileOpeners = Readonly<Record<string, (file: FileToOpen) => Promise<void>>>;
+
+export interface FileHandlers {
+  readonly createWorker: CreateFileWorker;
+  /** Called only for a file of an added type. */
+  readonly loadOpeners: () => Promise<FileOpeners>;
+}
+
+export const FileHandlersContext = createContext<FileHandlers>({
+  createWorker: () =>
+    new Worker(new URL('../../simulator/interop/files/plain-files.worker.ts', import.meta.url), {
+      type: 'module',
+      name: 'files',
+    }),
+  loadOpeners: async () => ({}),
+});
