@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { commandFolder } from './testing/command-folder';
-import { lab } from './testing/plain-lab';
+import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
+import { lab } from '#simulator/cli/testing/plain-lab.ts';
 
 interface Case {
   readonly file: string;

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { sweep } from '#base/testing/sweep.ts';
-import { detectFile } from './detect-file';
+import { detectFile } from '#simulator/interop/files/detect-file.ts';
 
 /** Few names, so that they recur inside and outside objects as the hosts of a vector clock do. */
 const name = fc.constantFrom('x', 'age', 'views', 'alice', 'host', 'clock', 'event', 'type', 'process', 'remote');
