@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { sweep } from '#base/testing/sweep.ts';
 import { detectFile } from '#simulator/interop/files/detect-file.ts';
+import { FILE_TYPES } from './file-types';
 
 /** Few names, so that they recur inside and outside objects as the hosts of a vector clock do. */
 const name = fc.constantFrom('x', 'age', 'views', 'alice', 'host', 'clock', 'event', 'type', 'process', 'remote');
@@ -32,7 +33,7 @@ it.each(sweep({ whole: 30, sample: 2 }))('generated data imports with all of its
   for (const values of await fc.sample(rows, { seed, numRuns: 15 }))
     for (const [extension, text] of filesOf(values))
       for (const fileName of [`data.${extension}`, 'data']) {
-        const file = detectFile(fileName, utf8(text));
+        const file = detectFile(fileName, utf8(text), { types: FILE_TYPES });
         const keys = file.is === 'data' ? file.data.read({}).entries.map(({ key }) => key) : file.is;
         expect(keys, text).toEqual(values.map((_, i) => `k${i}`));
       }

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
-import { lab } from '#simulator/cli/testing/plain-lab.ts';
+import { programSubcommand } from '../testing/program-subcommand';
+
+const run = programSubcommand('lab');
 
 interface Case {
   readonly file: string;
@@ -27,7 +29,7 @@ const CASES: Case[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8')
 async function runLab(...args: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
-    await lab(args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)));
+    await run(args.map((arg) => (arg === 'OUT' ? OUT : arg.includes('.') ? casePath(arg) : arg)));
     return { exit: process.exitCode ?? 0, output: log.mock.calls.join('\n') };
   } finally {
     log.mockRestore();
