@@ -1,14 +1,13 @@
 // Reads the responses of a real Riak cluster, as curl saved them, for an import and for the conflict debugger.
 import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { fixturePath } from '#base/testing/fixtures.ts';
 import { readConflictExport, withoutHttpHeaders } from '#simulator/interop/data/database-export.ts';
 import { detectFile } from '#simulator/interop/files/detect-file.ts';
 import type { OpenOptions } from '#simulator/interop/files/input-formats.ts';
 import { conflictFileReader } from './conflict-source';
 
-const pathOf = (name: string) =>
-  fileURLToPath(new URL(`../../integration/fixtures/riak/http/${name}`, import.meta.url));
+const pathOf = (name: string) => fixturePath('riak/http', name);
 const bytesOf = (name: string) => readFileSync(pathOf(name));
 const textOf = (name: string) => bytesOf(name).toString();
 const debug = (name: string) => conflictFileReader(pathOf(name), undefined)();
