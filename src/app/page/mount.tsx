@@ -6,6 +6,7 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { FileHandlersContext } from '#laboratory/context/file-handlers.ts';
 import { ProductsContext } from '#laboratory/context/products.ts';
 import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
@@ -13,6 +14,7 @@ import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
 import { PRODUCTS } from './products';
 import { ScreenProviders } from './screen-providers';
+import { FILE_HANDLERS } from './file-handlers';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
@@ -28,7 +30,9 @@ export function mountApp(root: HTMLElement): void {
     <ProductsContext value={PRODUCTS}>
       <ErrorBoundary name="Ringside" look="page">
         <ScreenProviders>
-          <App />
+          <FileHandlersContext value={FILE_HANDLERS}>
+<App />
+</FileHandlersContext>
         </ScreenProviders>
       </ErrorBoundary>
     </ProductsContext>,

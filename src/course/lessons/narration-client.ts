@@ -1,5 +1,4 @@
 // Prepares a lesson's narration in a Web Worker.
-
 import type { WorkControl } from '#simulator/lab/runs/work-control.ts';
 import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import type { Narrator, PreparedLesson } from './narration.worker';

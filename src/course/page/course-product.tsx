@@ -51,5 +51,8 @@ export const COURSE: Product = {
 
 function parsePage(hash: string): RoutedPage | undefined {
   const route = parsePageRoute(hash);
-  return route && { name: route.is, hasRun: route.is === 'coding', render: () => <RoutedCoursePage route={route} /> };
+  if (route === undefined) return undefined;
+
+  return {
+ name: route.is, hasRun: route.is === 'coding', yieldsToImport: route.is === 'course', render: () => <RoutedCoursePage route={route} /> };
 }

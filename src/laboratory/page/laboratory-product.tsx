@@ -14,6 +14,7 @@ const ComparePage = lazyComponent(async () => (await import('../compare/compare-
 
 export const COMPARE_PAGE: RoutedPage = {
   name: 'compare',
+  yieldsToImport: true,
   render: () => <ComparePage replayProgress={<ReplayProgress />} />,
 };
 

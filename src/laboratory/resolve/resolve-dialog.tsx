@@ -1,7 +1,7 @@
 // Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
 // reads every reachable replica.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { findSiblingAncestry, type SiblingAncestry } from '#debugger/conflicts/common-ancestor.ts';
+import { findSiblingAncestry, type SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import { returnedVersions } from '#simulator/trace/events/response-values.ts';

@@ -39,6 +39,8 @@ export interface RoutedPage {
   readonly name: string;
   /** Whether the page displays a run of its own, which the empty address leaves. */
   readonly hasRun?: boolean;
+  /** Whether a file of data that is dropped on the page leaves it for the cluster's import dialog. */
+  readonly yieldsToImport?: boolean;
   readonly render: () => ReactNode;
 }
 

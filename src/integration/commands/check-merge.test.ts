@@ -6,17 +6,17 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { runSubcommand } from '#app/cli/subcommands.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import { runOwnCheck } from '#debugger/conflicts/checker/check-merge.ts';
+import { ownReportText } from '#debugger/conflicts/checker/report.ts';
 import { bundleModule } from '#simulator/cli/testing/bundle-module.ts';
 import * as thread from '#simulator/cli/thread.ts';
-import { runOwnCheck } from '../conflicts/checker/check-merge';
-import { ownReportText } from '../conflicts/checker/report';
 
 const casePath = (file: string) => fixturePath('merging', file);
 
 let bundledThread: string | undefined;
 
 async function bundleThread() {
-  const { file, remove } = await bundleModule('merge-module');
+  const { file, remove } = await bundleModule('src/debugger/cli/merge-module.ts');
   bundledThread = pathToFileURL(file).href;
   return () => {
     bundledThread = undefined;

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { commandFolder } from './testing/command-folder';
-import { subcommand } from './testing/subcommand';
+import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
+import { programSubcommand } from '../testing/program-subcommand';
 
-const run = subcommand('lab');
+const run = programSubcommand('lab');
 
 interface Case {
   readonly file: string;

@@ -5,13 +5,13 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { utf8 } from '#base/bytes.ts';
 import { ASSIGNMENT, submission } from '#course/cli/testing/lesson-homework.ts';
-import { commandFolder } from './testing/command-folder';
-import { subcommand } from './testing/subcommand';
+import { commandFolder } from '#simulator/cli/testing/command-folder.ts';
+import { programSubcommand } from '../testing/program-subcommand';
 
-const assign = subcommand('assign');
-const checkMerge = subcommand('check-merge');
-const grade = subcommand('grade');
-const lab = subcommand('lab');
+const assign = programSubcommand('assign');
+const checkMerge = programSubcommand('check-merge');
+const grade = programSubcommand('grade');
+const lab = programSubcommand('lab');
 
 const FILES = {
   'script.json': '{ "config": { "nodes": 3 }, "steps": [{ "put": ["a", "b"] }] }',

@@ -10,16 +10,16 @@ import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { fixturePath } from '#base/testing/fixtures.ts';
+import type { DebugRun } from '#debugger/conflicts/calls/debug-run.ts';
+import { type ModuleStatus, parseResponse } from '#debugger/conflicts/debug-protocol.ts';
 import { bundleModule } from '#simulator/cli/testing/bundle-module.ts';
 import type { ConflictExport } from '#simulator/interop/data/database-export.ts';
-import type { DebugRun } from '../conflicts/calls/debug-run';
-import { type ModuleStatus, parseResponse } from '../conflicts/debug-protocol';
 
 const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
 let command = '';
 
 beforeAll(async () => {
-  const { folder, file, remove } = await bundleModule('ringside-lab');
+  const { folder, file, remove } = await bundleModule('src/app/cli/ringside-lab.ts');
   command = file;
   mkdirSync(join(folder, 'dist'));
   writeFileSync(join(folder, 'dist', 'index.html'), 'the page');
