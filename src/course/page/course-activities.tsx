@@ -2,14 +2,14 @@
 
 import { useShallow } from 'zustand/shallow';
 import { NoticePage } from '#laboratory/components/notice-page.tsx';
-import { type Activities, useRoute } from '#laboratory/context/products.ts';
+import { type Activities, type EmbeddedContent, useRoute } from '#laboratory/context/products.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import type { RoutedLink } from '#laboratory/state/routes.ts';
 import { hasUsedOwnCluster, useRuns } from '#laboratory/state/runs.ts';
 import { ReplayProgress } from '#laboratory/top-bar/replay-progress.tsx';
 import { noteLessonStep, rejoinLiveClass } from './course-links';
 import { isLessonFinished, stepRoute } from './session/active-lesson';
-import { activeLesson, leaveLesson } from './session/commands';
+import { activeExercise, activeLesson, leaveLesson, returnToLesson } from './session/commands';
 import { lessonOf, type Session, shownExerciseOf, shownLessonOf } from './session/session';
 import { useSession } from './session/store';
 import { onSwitchInOtherTab } from './state/enrolments';
@@ -21,6 +21,8 @@ export const COURSE_ACTIVITIES: Activities = {
   useStartingPage,
   useKeepsPage: () => useSession(shownLessonOf) !== undefined, // a lesson replaces its run at every move
   useEmbedPlace: () => useSession(useShallow(lessonPlaceOf)),
+  embeddedContent,
+  useName: () => useSession(({ activity }) => (activity.is === 'laboratory' ? undefined : activity.is)),
 };
 
 function start(): () => void {
@@ -38,6 +40,12 @@ function closeFinishedLesson(): void {
 function lessonPlaceOf(session: Session) {
   const lesson = lessonOf(session);
   return lesson && { hash: stepRoute(lesson), step: lesson.step };
+}
+
+/** An exercise gets a new run on each restart. */
+function embeddedContent(): EmbeddedContent {
+  const lesson = activeLesson();
+  return { run: activeExercise()?.run, beside: lesson?.beside, show: lesson && returnToLesson };
 }
 
 function useStartingPage(pending: RoutedLink | undefined) {

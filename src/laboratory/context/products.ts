@@ -55,6 +55,16 @@ interface ProductLists {
 
 type Lists = { readonly [Name in keyof ProductLists]?: readonly ProductLists[Name][] };
 
+/** What an embed returns to from a branch. */
+export interface EmbeddedContent {
+  /** Default: the first run that was opened. */
+  readonly run?: string | undefined;
+  /** Further runs that stay open. */
+  readonly beside?: readonly string[] | undefined;
+  /** Default: displays `run`. */
+  readonly show?: (() => void) | undefined;
+}
+
 /** The hooks of a product that opens runs with its own text and rules. The page uses the first product that has them. */
 export interface Activities {
   /** Is called when the page mounts, but not in an embed. Returns a function that stops what it has started. */
@@ -67,6 +77,9 @@ export interface Activities {
   readonly useKeepsPage: () => boolean;
   /** Returns the place that an embedded activity has reached, if that is not the embed's address. */
   readonly useEmbedPlace: () => EmbedPlace | undefined;
+  readonly embeddedContent: () => EmbeddedContent;
+  /** Returns the noun for the open activity, as in "Back to the …". */
+  readonly useName: () => string | undefined;
 }
 
 export type MergeCode = Pick<Settings, 'mergeFunction' | 'mergeCall' | 'mergeImports'>;
@@ -96,6 +109,8 @@ const NO_ACTIVITIES: Activities = {
   useStartingPage: () => undefined,
   useKeepsPage: () => false,
   useEmbedPlace: () => undefined,
+  embeddedContent: () => ({}),
+  useName: () => undefined,
 };
 
 export const useActivities = (): Activities =>
