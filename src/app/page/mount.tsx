@@ -12,9 +12,9 @@ import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
+import { FILE_HANDLERS } from './file-handlers';
 import { PRODUCTS } from './products';
 import { ScreenProviders } from './screen-providers';
-import { FILE_HANDLERS } from './file-handlers';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
@@ -31,8 +31,8 @@ export function mountApp(root: HTMLElement): void {
       <ErrorBoundary name="Ringside" look="page">
         <ScreenProviders>
           <FileHandlersContext value={FILE_HANDLERS}>
-<App />
-</FileHandlersContext>
+            <App />
+          </FileHandlersContext>
         </ScreenProviders>
       </ErrorBoundary>
     </ProductsContext>,

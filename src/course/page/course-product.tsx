@@ -8,6 +8,7 @@ import type { RoutedPage } from '#laboratory/state/routes.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
 import { COURSE_ACTIVITIES } from './course-activities';
 import { parseCourseLink } from './course-links';
+import { COURSE_SLOTS } from './course-slots';
 import { preloadDemo } from './lessons/lesson-catalogue';
 import { RoutedCoursePage } from './routed-course-page';
 import { startDesignTask } from './state/design-task-source';
@@ -28,6 +29,7 @@ export const COURSE: Product = {
   parsePage,
   parseLink: parseCourseLink,
   activities: COURSE_ACTIVITIES,
+  screenSlots: COURSE_SLOTS,
   dialogs: { [LESSON_EDITOR]: LessonEditorDialog },
 
   topBarLinks: [{ label: 'Course', open: openCourse }],
@@ -54,5 +56,9 @@ function parsePage(hash: string): RoutedPage | undefined {
   if (route === undefined) return undefined;
 
   return {
- name: route.is, hasRun: route.is === 'coding', yieldsToImport: route.is === 'course', render: () => <RoutedCoursePage route={route} /> };
+    name: route.is,
+    hasRun: route.is === 'coding',
+    yieldsToImport: route.is === 'course',
+    render: () => <RoutedCoursePage route={route} />,
+  };
 }

@@ -5,6 +5,7 @@ import { lazyComponent, prefetchedComponent } from '#laboratory/browser/lazy-com
 import { LoadingPage } from '#laboratory/components/loading-page.tsx';
 import type { Product } from '#laboratory/context/products.ts';
 import type { RoutedPage } from '#laboratory/state/routes.ts';
+import { DEBUGGER_CONTROLS } from './debugger-controls';
 import { useDraftedMergeCode } from './merge-function-draft';
 import { DEBUG_CONFLICT_ROUTE, isDebuggerRoute } from './routes';
 
@@ -19,6 +20,7 @@ const LINK = { label: 'Debug a conflict', open: () => navigate(DEBUG_CONFLICT_RO
 export const DEBUGGER: Product = {
   parsePage: (hash) => (isDebuggerRoute(hash) ? PAGE : undefined),
   dialogs: { resolve: LinkedResolveDialog },
+  viewControls: DEBUGGER_CONTROLS,
   useMergeCode: useDraftedMergeCode,
 
   clusterMenuLinks: [LINK],

@@ -8,6 +8,8 @@ import { currentHash, onHashChange } from '../browser/address';
 import type { EmbedPlace } from '../browser/redeploy';
 import { parseRoute, type Route, type RoutedLink, type RouteParsers } from '../state/routes';
 import type { Dialog } from '../state/ui-store';
+import type { ScreenSlots } from './screen-slots';
+import type { ViewControls } from './view-controls';
 
 export interface ProductLink {
   readonly label: string;
@@ -88,6 +90,8 @@ export interface Product extends RouteParsers, Lists {
   /** The product's own dialogs, and those of the laboratory that it replaces. */
   readonly dialogs?: { readonly [Id in Dialog]?: ComponentType<{ readonly onClose: () => void }> };
   readonly activities?: Activities;
+  readonly screenSlots?: ScreenSlots;
+  readonly viewControls?: Partial<ViewControls>;
   /** Returns a merge function that the user has written in the product, which a settings form then offers. */
   readonly useMergeCode?: () => MergeCode;
 }

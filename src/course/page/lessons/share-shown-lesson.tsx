@@ -6,8 +6,8 @@ import type { ShareDialogSlotProps } from '#laboratory/context/screen-slots.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
 import { isBuiltInLesson } from '../session/active-lesson';
 import { shownLessonOf } from '../session/session';
-import { LESSON_EDITOR } from '../state/routes';
 import { useSession } from '../session/store';
+import { LESSON_EDITOR } from '../state/routes';
 import { LessonShareDialog } from './lesson-share-dialog';
 
 export function ShareShownLesson({ runDialog, onClose }: ShareDialogSlotProps) {

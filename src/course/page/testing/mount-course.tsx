@@ -16,7 +16,8 @@ afterEach(() => {
 
 const PRODUCTS = [COURSE];
 
-export const mountWithCourse = (options?: MountOptions) => mountLaboratory({ ...options, slots: COURSE_SLOTS, products: PRODUCTS });
+export const mountWithCourse = (options?: MountOptions) =>
+  mountLaboratory({ ...options, slots: COURSE_SLOTS, products: PRODUCTS });
 
 /** Opens a lesson at a step, which counts from 0. `lesson` is the name of a built-in one, or JSON source. */
 export async function mountLesson(lesson: string, step: number, options?: MountOptions): Promise<void> {
