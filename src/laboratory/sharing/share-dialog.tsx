@@ -21,7 +21,7 @@ import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { useScreen } from '../screen/use-screen';
 import { requestPersistence } from '../state/persistent-storage';
 import { shownRun, useRuns } from '../state/runs';
-import { openDialog, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
 import { ExportMenu } from './export-menu';
 import { LinkField } from './link-field';
