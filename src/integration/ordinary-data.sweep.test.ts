@@ -2,10 +2,10 @@
 import { stringify } from 'csv-stringify/sync';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { FILE_TYPES } from '#app/files/file-types.ts';
 import { utf8 } from '#base/bytes.ts';
 import { sweep } from '#base/testing/sweep.ts';
 import { detectFile } from '#simulator/interop/files/detect-file.ts';
-import { FILE_TYPES } from './file-types';
 
 /** Few names, so that they recur inside and outside objects as the hosts of a vector clock do. */
 const name = fc.constantFrom('x', 'age', 'views', 'alice', 'host', 'clock', 'event', 'type', 'process', 'remote');
