@@ -9,7 +9,7 @@ test('dropped progress is merged, a result opens as a run, and a lesson starts',
   await openQuiet(page);
   const progress = { format: 'ringside-progress', version: 1, lessons: ['replication'], exercises: {} };
   await dropFile(page, 'progress.json', JSON.stringify(progress));
-  await expect(toast(page)).toContainText('The progress in this file was merged');
+  await expect(toast(page).filter({ hasText: 'The progress in this file was merged' })).toBeVisible();
 
   const result = await readFile(fixturePath('released/b12e556/results/any-one-may-die.json'), 'utf8');
   await dropFile(page, 'result.json', result);

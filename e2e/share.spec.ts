@@ -161,8 +161,9 @@ test(
 test('a drag-and-dropped run file opens, and an invalid one is rejected with the error location', async ({ page }) => {
   await openQuiet(page);
   await dropFile(page, 'wrong.json', '{\n  "format": "ringside-run", "version": 1,\n  "sed": 3, "commands": []\n}');
-  await expect(toast(page)).toContainText('“wrong.json” cannot be opened');
-  await expect(toast(page)).toContainText('line 3');
+  const error = toast(page).filter({ hasNotText: 'Reading' }); // a slow reading has a toast of its own
+  await expect(error).toContainText('“wrong.json” cannot be opened');
+  await expect(error).toContainText('line 3');
   await dropFile(page, 'a kill.json', '[{"at": 5000, "command": {"kind": "Kill", "node": "n2"}}]');
   await expect(openRun(page)).toBeVisible();
   await expect(page.locator('[data-ring] [data-node=n2]')).toHaveAttribute('data-state', 'dead');
