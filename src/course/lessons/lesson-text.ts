@@ -4,9 +4,6 @@ import type { NarratedTask } from './narrate-task';
 
 export type LessonSummary = Pick<Lesson, 'terms' | 'takeaway' | 'differences' | 'reading'>;
 
-/** Returns A for the first answer, B for the second, and so on. */
-export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
-
 /** Returns the labelled paragraphs that end a lesson. Paragraphs that the lesson does not define are left out. */
 export const closingNotes = ({ takeaway, differences, reading }: Partial<LessonSummary>) =>
   [

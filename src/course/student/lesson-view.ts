@@ -3,7 +3,7 @@
 import { choiceIn } from '../classroom/wire/ballot';
 import type { StudentSnapshot } from '../classroom/wire/events';
 import type { Activity, Poll } from '../classroom/wire/schemas';
-import { answerLetter } from '../lessons/lesson-text';
+import { answerLetter } from '../lessons/answer-letter';
 import { createButton, newElement, requireElement, setChildren, setText } from './dom';
 
 interface LessonViewProps {

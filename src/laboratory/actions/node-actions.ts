@@ -7,8 +7,8 @@ import type { DiskLatency } from '#simulator/trace/events/event.ts';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { nodeListText } from '../format/numbers';
+import { nextNodeName } from '../selectors/next-node-name';
 import { powerVerb } from '../selectors/node-conditions';
-import { nextNodeName } from '../selectors/ring-change-summary';
 import type { ActionRunner } from './action-runner';
 import { loadRewind } from './undo-action';
 

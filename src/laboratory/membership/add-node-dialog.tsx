@@ -14,7 +14,8 @@ import { useNodes } from '../context/nodes';
 import { useCanAct } from '../context/page-context';
 import { useAllows } from '../screen/use-screen';
 import { datacenterNames } from '../selectors/datacenters';
-import { describeKeyMovement, describeKeysCopied, nextNodeName } from '../selectors/ring-change-summary';
+import { nextNodeName } from '../selectors/next-node-name';
+import { describeKeyMovement, describeKeysCopied } from '../selectors/ring-change-summary';
 import { listStoredKeys } from '../views/network/scene/keys-held';
 import { partitionSides } from '../views/network/scene/partition-sides';
 

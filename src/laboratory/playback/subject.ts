@@ -6,7 +6,7 @@ import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { ClusterView, KeyView } from '#simulator/trace/views/views.ts';
 import type { StepChoice } from '../guidance/guidance';
-import { isLoaded } from '../selectors/subject';
+import { isLoaded } from '../selectors/running-load';
 import type { Subject } from './playback';
 
 /** Above this many events, a key is not switched automatically, because each switch rescans the trace. */

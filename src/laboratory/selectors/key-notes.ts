@@ -1,6 +1,5 @@
 // Describes events in a key's history, such as merges and tombstone purges, and finds the versions they affected.
 
-import { covers } from '#simulator/trace/events/causality.ts';
 import type { KeyNote, KeyView, VersionNode } from '#simulator/trace/views/views.ts';
 import { clockText } from '../format/numbers';
 import { valuePreviewText, vectorClockText } from '../format/values';
@@ -76,10 +75,3 @@ export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
 /** Counts the versions on the node that holds the most, including false siblings. */
 export const mostSiblingsHeld = ({ holders }: KeyView): number =>
   Math.max(0, ...Array.from(holders.values(), ({ holds }) => holds.length));
-
-/**
- * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
- * This happens to siblings from the same coordinator.
- */
-export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boolean =>
-  versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));

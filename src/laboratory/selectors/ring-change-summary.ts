@@ -5,7 +5,6 @@ import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { type Ring, ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { RingChange, Settings } from '#simulator/trace/events/event.ts';
-import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 const SAMPLES = 2000;
 const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);
@@ -57,10 +56,4 @@ export function describeRingChange(change: RingChange): string {
     case 'replace':
       return `${change.member.id} replaces ${change.node}`;
   }
-}
-
-/** Returns the default name for a new node. */
-export function nextNodeName(view: Pick<ClusterView, 'cluster'>): string {
-  const names = new Set<string>(view.cluster.everyNode);
-  for (let number = 1; ; number++) if (!names.has(`n${number}`)) return `n${number}`;
 }

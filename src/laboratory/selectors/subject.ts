@@ -8,6 +8,7 @@ import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
 import type { RoundSubject } from '#simulator/trace/story/beat.ts';
 import { cutsBySender } from '#simulator/trace/views/cut-matrix.ts';
 import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
+import { isLoaded } from './running-load';
 
 export interface Selected {
   readonly node?: NodeId | undefined;
@@ -66,9 +67,6 @@ function busiestReplica({ view, nodes }: Cluster, key: string | undefined): Node
   const scores = nodes.map(scoreOf);
   return nodes[scores.indexOf(Math.max(...scores))];
 }
-
-export const isLoaded = ({ loads }: ClusterView): boolean =>
-  [...loads.all.values()].some(({ endedAt }) => endedAt === undefined);
 
 /** Under load, nearly every round finds differences, so the Merkle view follows none. */
 const followedRounds = (view: ClusterView, range: string | undefined): readonly MerkleRoundView[] =>

@@ -17,7 +17,7 @@ import { chapterOfExercise, fallbackNote } from '../../content/lessons/exercise-
 import { describeAllowedActions } from '../../exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../grading/attempt';
 import { isPassed } from '../../grading/grading';
-import { answerLetter } from '../../lessons/lesson-text';
+import { answerLetter } from '../../lessons/answer-letter';
 import { StudentName } from '../items/student-name';
 import { changeExercise } from '../session/commands';
 import type { OpenExercise, Solution } from '../session/open-exercise';

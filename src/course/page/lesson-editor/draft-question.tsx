@@ -4,9 +4,9 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
+import { answerLetter } from '../../lessons/answer-letter';
 import { EMPTY_ANSWER, hasConditions, type Question, withRightAnswer } from '../../lessons/editing/text-edits';
 import { MAX_ANSWERS } from '../../lessons/lesson-schema';
-import { answerLetter } from '../../lessons/lesson-text';
 import { addField, DraftField, MistakeAt, useMistakeAt } from './draft-field';
 
 interface DraftQuestionProps {

@@ -12,7 +12,7 @@ import { GlossaryText, LinkedText } from '#laboratory/components/glossary-text.t
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
 import { openDialog } from '#laboratory/state/ui-store.ts';
-import { answerLetter } from '../../lessons/lesson-text';
+import { answerLetter } from '../../lessons/answer-letter';
 import type { PreparedLesson } from '../../lessons/narration-client';
 import { StudentName } from '../items/student-name';
 import {

@@ -2,7 +2,7 @@
 
 import { navigate } from '#laboratory/browser/address.ts';
 import { reportUnlessCancelled } from '#laboratory/browser/chunk-retry.ts';
-import { answerLetter } from '../../lessons/lesson-text';
+import { answerLetter } from '../../lessons/answer-letter';
 import { type ActiveLesson, hasOpenTask, isLessonFinished } from '../session/active-lesson';
 import { continueLesson, goToPreviousStep, selectAnswer, setPresenting, shownLesson } from '../session/commands';
 import { isPresentation } from '../session/session';

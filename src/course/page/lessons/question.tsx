@@ -3,7 +3,7 @@
 import { Check, X } from 'lucide-react';
 import { RadioGroup } from 'radix-ui';
 import { Announced } from '#laboratory/announcer/announced.tsx';
-import { answerLetter } from '../../lessons/lesson-text';
+import { answerLetter } from '../../lessons/answer-letter';
 import type { NarratedQuestion } from '../../lessons/narrate-lesson';
 
 interface AnswersProps {

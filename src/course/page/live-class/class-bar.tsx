@@ -16,7 +16,7 @@ import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { mergeText } from '../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../classroom/wire/rejections';
-import { answerLetter } from '../../lessons/lesson-text';
+import { answerLetter } from '../../lessons/answer-letter';
 import type { ActiveLesson } from '../session/active-lesson';
 import { replayStep } from '../session/commands';
 import { shownLessonOf } from '../session/session';

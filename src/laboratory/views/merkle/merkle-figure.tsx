@@ -8,7 +8,7 @@ import { type ReplicaDifferences, replicaDifferences } from '#simulator/trace/he
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { useHiddenParts } from '../../screen/use-screen';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { FigureFrame } from '../common/figure-frame';
 import { useSubject } from '../common/use-subject';
 import { DotTree, type FoundKey, heldWords } from './dot-tree';

@@ -7,7 +7,7 @@ import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { bytesText, clockText } from '../../format/numbers';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { inBox, Picture, useFitted } from '../picture/picture';
 import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
 import { layOutMerkle } from './merkle-layout';

@@ -9,7 +9,7 @@ import {
 } from '#simulator/trace/headlines/replica-differences.ts';
 import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { useQuietView } from '../../context/lab-context';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { RowContent } from '../common/row-content';
 import { useCaptionBeat, useSubject } from '../common/use-subject';
 import { shownRound } from './merkle-model';

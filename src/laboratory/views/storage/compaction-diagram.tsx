@@ -12,7 +12,7 @@ import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram } from '../../screen/use-screen';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { useLoadingPicture } from '../../state/loading-pictures';
 import { type Box, centreOf } from '../picture/geometry/label-placement';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';

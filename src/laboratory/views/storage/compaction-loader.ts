@@ -7,7 +7,7 @@ import { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { setBounded } from '#simulator/trace/views/bounded.ts';
 import type { StorageContents, StorageView, TableView } from '#simulator/trace/views/views.ts';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { type Compaction, excerptOf, type MergedKey } from './compaction-excerpt';
 
 const MAX_KEYS = 10;

@@ -7,7 +7,7 @@ import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-s
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
-import { isLoaded } from '../../selectors/subject';
+import { isLoaded } from '../../selectors/running-load';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { moving, useSteps } from '../picture/picture-motion';
 import { EngineCard, type EngineProps } from './engine-card';

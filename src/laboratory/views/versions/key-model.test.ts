@@ -9,7 +9,7 @@ import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
 import { answerLines } from '#simulator/trace/why/why-text.ts';
 import { vectorClockText } from '../../format/values';
 import { subjectIn } from '../../playback/subject';
-import { hasMisleadingClockOrder } from '../../selectors/key-notes';
+import { hasMisleadingClockOrder } from '../../selectors/clock-order';
 import { keyHeadline } from './headline';
 import { type KeyModel, keyModelOf } from './key-model';
 import { compareVersions, pickPairToCompare } from './relation';

@@ -2,7 +2,7 @@
 
 import { clockText } from '#laboratory/format/numbers.ts';
 import { vectorClockText } from '#laboratory/format/values.ts';
-import { hasMisleadingClockOrder } from '#laboratory/selectors/key-notes.ts';
+import { hasMisleadingClockOrder } from '#laboratory/selectors/clock-order.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type Counters, countersText } from '../../common/clock-counters';
