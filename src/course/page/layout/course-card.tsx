@@ -2,10 +2,8 @@
 
 import { lazyComponent, prefetchedComponent } from '#laboratory/browser/lazy-component.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
-import { useShows } from '#laboratory/screen/use-screen.ts';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
-import { LessonMenu } from './lesson-menu';
 
 const LessonCard = prefetchedComponent(async () => (await import('../lessons/lesson-card')).LessonCard);
 const ExerciseCard = lazyComponent(async () => (await import('../exercises/exercise-card')).ExerciseCard);
@@ -13,12 +11,11 @@ const ExerciseCard = lazyComponent(async () => (await import('../exercises/exerc
 export function CourseCard({ className }: { readonly className: string }) {
   const lesson = useSession(shownLessonOf);
   const exercise = useSession(shownExerciseOf);
-  const hasMenu = useShows('lesson-menu');
   if (lesson === undefined && exercise === undefined) return null;
   return (
     <div className={`@container flex shrink-0 flex-col bg-panel ${className}`}>
       <ErrorBoundary name={lesson === undefined ? 'The exercise' : 'The lesson'} resetKey={lesson?.step}>
-        {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} menu={hasMenu && <LessonMenu />} />}
+        {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} />}
       </ErrorBoundary>
     </div>
   );

@@ -1,7 +1,7 @@
 // The lesson card: the step's goal, its controls, the button that submits, Next and the help, in that order.
 
 import { ChevronLeft } from 'lucide-react';
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { Announced } from '#laboratory/announcer/announced.tsx';
 import { clearAnnouncements } from '#laboratory/announcer/announcer.ts';
 import { mayFocusOnArrival } from '#laboratory/browser/embedding.ts';
@@ -31,6 +31,7 @@ import { isDraftOfThisBrowser } from '../state/lesson-draft';
 import { DEMO_ROUTE, LESSON_EDITOR, parseBackRoute } from '../state/routes';
 import { announceLaboratory } from './arrival-from-lesson';
 import { LessonEnd } from './lesson-end';
+import { LessonMenu } from './lesson-menu';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';
 import { useStageState } from './stage-state';
@@ -39,13 +40,8 @@ import { TaskCard } from './task-card';
 
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
 
-interface LessonCardProps {
-  readonly lesson: ActiveLesson;
-  /** Ends the header, on a page that has no top bar. */
-  readonly menu: ReactNode;
-}
-
-export function LessonCard({ lesson, menu }: LessonCardProps) {
+export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasMenu = useShows('lesson-menu');
   const hasLinks = useShows('course-links');
   const hasObjective = useShows('lesson-objective');
   const { story, step } = lesson;
@@ -85,7 +81,7 @@ export function LessonCard({ lesson, menu }: LessonCardProps) {
       data-lesson-done={isLessonFinished(lesson)}
       className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 max-[599px]:scroll-pb-16 overflow-auto px-4 pt-3 low:pt-2 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
-      {menu && <h1 className="sr-only">Ringside</h1>}
+      {hasMenu && <h1 className="sr-only">Ringside</h1>}
       <header className="flex items-center gap-x-3">
         {narration !== undefined && (
           <span className="-mr-2 -ml-1.5 flex pointer-coarse:-m-3">
@@ -107,7 +103,11 @@ export function LessonCard({ lesson, menu }: LessonCardProps) {
         {hasLinks && (
           <TextButton onClick={canLeave ? leave : leavePresentation}>{canLeave ? leaveLabel : 'End'}</TextButton>
         )}
-        {menu && <span className="-mx-1.5 flex pointer-coarse:-m-3 pointer-coarse:-ml-2">{menu}</span>}
+        {hasMenu && (
+          <span className="-mx-1.5 flex pointer-coarse:-m-3 pointer-coarse:-ml-2">
+            <LessonMenu />
+          </span>
+        )}
       </header>
       {namesStudent && <StudentName key={lesson.hash} enrolment={enrolment} className="shrink-0 text-xs" />}
       {step === 0 &&
