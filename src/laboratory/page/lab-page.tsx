@@ -3,7 +3,7 @@
 import { useEffect, useId, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { STAGE_NAMES } from '#base/view-names.ts';
-import { currentHash, onHashChange } from '../browser/address';
+import { onHashChange } from '../browser/address';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
@@ -20,9 +20,9 @@ import { StagePanel } from '../layout/stage-panel';
 import { PlainPlayer } from '../player/player';
 import { useScreen } from '../screen/use-screen';
 import { historyOf, useUndoState } from '../state/action-history';
-import { parseDialogRoute } from '../state/routes';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
+import { dialogFromUrl } from '../state/view-history';
 import { StatusBanner } from '../top-bar/status-banner';
 import { TopBar } from '../top-bar/top-bar';
 import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
@@ -109,7 +109,7 @@ function useLargeType(enabled: boolean): void {
 function useDialogRoute(): void {
   useEffect(() => {
     const openRoutedDialog = (): void => {
-      const dialog = parseDialogRoute(currentHash());
+      const dialog = dialogFromUrl();
       if (dialog !== undefined) useUiStore.getState().choose({ dialog });
     };
     openRoutedDialog();

@@ -12,6 +12,7 @@ import { DialogFrame } from '../components/dialog-frame';
 import { Input, Labelled, Select } from '../components/fields';
 import { SegmentedControl } from '../components/segmented-control';
 import { useViewSelector } from '../context/lab-context';
+import { useProductList } from '../context/products';
 import { useScreenSlots } from '../context/screen-slots';
 import { useNarration } from '../context/use-narration';
 import { clockText } from '../format/numbers';
@@ -20,7 +21,7 @@ import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { useScreen } from '../screen/use-screen';
 import { requestPersistence } from '../state/persistent-storage';
 import { shownRun, useRuns } from '../state/runs';
-import { openDialog, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
 import { ExportMenu } from './export-menu';
 import { LinkField } from './link-field';
@@ -108,6 +109,7 @@ function SharedRunDialog({
   const [wantsSlides, setWantsSlides] = useState(false);
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
   const isOwnRun = useScreen(({ shows }) => shows.mechanisms) && !isLesson; // not in the course or an embed
+  const shareLinks = useProductList('shareLinks');
   const [format, setFormat] = useState<'link' | 'embed'>('link');
   const [typed, setTyped] = useState('');
   const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
@@ -176,15 +178,16 @@ function SharedRunDialog({
             </div>
           </>
         )}
-        {isOwnRun && (
-          <p className="text-ink-2">
-            To put your own words on each step,{' '}
-            <Button look="link" onClick={() => openDialog('make-lesson')}>
-              make a lesson of this run
-            </Button>
-            .
-          </p>
-        )}
+        {isOwnRun &&
+          shareLinks.map(({ lead, label, open }) => (
+            <p key={label} className="text-ink-2">
+              {lead}{' '}
+              <Button look="link" onClick={open}>
+                {label}
+              </Button>
+              .
+            </p>
+          ))}
       </div>
     </DialogFrame>
   );

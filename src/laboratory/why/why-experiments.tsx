@@ -1,8 +1,7 @@
 // Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
 import { type ReactNode, useEffect, useState } from 'react';
 import { textDigest } from '#base/sha256.ts';
-import type { Job } from '#course/design/design-pool.ts';
-import { useDesignRuns } from '#course/page/designs/use-design-runs.ts';
+import type { Job } from '#simulator/analysis/design-pool/design-pool.ts';
 import { type Findings, findingsText } from '#simulator/analysis/remedies/findings.ts';
 import { type Question, questionOf } from '#simulator/analysis/remedies/question.ts';
 import { runToJson } from '#simulator/lab/runs/run-file.ts';
@@ -16,8 +15,9 @@ import { useRethrow } from '../browser/use-rethrow';
 import { Button } from '../components/button';
 import { GlossaryText } from '../components/glossary-text';
 import { useLab } from '../context/lab-context';
+import { useDesignRuns } from '../context/use-design-runs';
 import { useShows } from '../screen/use-screen';
-import { isDesignRoute, parseBackRoute } from '../state/routes';
+import { backRouteOf, isDesignRoute } from '../state/routes';
 import { type Runs, rootRunId, useRuns } from '../state/runs';
 import { QuorumTable } from './quorum-table';
 import { WhySummary } from './why-summary';
@@ -26,9 +26,7 @@ import { WhyVersions } from './why-versions';
 /** A remedy would give away the answer to an exercise or a design task. */
 function showsTask({ runs, shown }: Runs): boolean {
   const { activity, route = '' } = runs.find(({ id }) => id === rootRunId(shown)) ?? {};
-  return (
-    activity === 'exercise' || activity === 'coding' || (isDesignRoute(route) && parseBackRoute(route) !== undefined)
-  );
+  return activity === 'exercise' || activity === 'coding' || (isDesignRoute(route) && backRouteOf(route) !== undefined);
 }
 
 const jobFor = (question: Question): Job<Findings> => ({

@@ -7,7 +7,9 @@ import { watchForBlockedForms } from '#laboratory/browser/frame-sandbox.ts';
 import { surviveTranslation } from '#laboratory/browser/page-translation.ts';
 import { ignoreStrayClicks } from '#laboratory/browser/single-click.ts';
 import { ErrorBoundary } from '#laboratory/components/error-boundary.tsx';
+import { ProductsContext } from '#laboratory/context/products.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { PRODUCTS } from '../products';
 import { ScreenProviders } from '../screen-providers';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
@@ -25,14 +27,14 @@ export function mountEmbed(root: HTMLElement): void {
   // The browser does not reload an iframe when only the fragment of its `src` changes.
   onHashChange(reloadPage);
   createRoot(root).render(
-    <>
+    <ProductsContext value={PRODUCTS}>
       <style>{styles}</style>
       <ErrorBoundary name="Ringside" look="page">
         <ScreenProviders>
           <EmbedApp hash={currentHash()} />
         </ScreenProviders>
       </ErrorBoundary>
-    </>,
+    </ProductsContext>,
   );
 }
 

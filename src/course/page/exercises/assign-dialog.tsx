@@ -9,10 +9,10 @@ import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
 import { ACTIONS, type Action } from '#laboratory/guidance/parts.ts';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
 import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
-import { BUILDER_ROUTE } from '#laboratory/state/routes.ts';
 import { EXERCISES } from '../../content/exercises';
 import { ACTION_LABELS } from '../../exercises/allowed-actions';
 import { HIDEABLE, type Hidden, parseTaskLink, requireTask, settingsOf, type Task, taskLink } from '../../grading/task';
+import { BUILDER_ROUTE } from '../state/routes';
 
 const QUORUM = ['n', 'r', 'w'] as const;
 const COUNTS = ['1', '2', '3', '4', '5'].map((count) => ({ value: count, label: count }));

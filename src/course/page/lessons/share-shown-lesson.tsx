@@ -7,6 +7,7 @@ import { openDialog } from '#laboratory/state/ui-store.ts';
 import { isBuiltInLesson } from '../session/active-lesson';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
+import { LESSON_EDITOR } from '../state/routes';
 import { LessonShareDialog } from './lesson-share-dialog';
 
 export function ShareShownLesson({ runDialog, onClose }: ShareDialogSlotProps) {
@@ -20,7 +21,7 @@ export function ShareShownLesson({ runDialog, onClose }: ShareDialogSlotProps) {
       <Button look="link" className="mr-auto" onClick={() => setWantsRun(true)}>
         Share only the run
       </Button>
-      <Button onClick={() => openDialog('make-lesson')}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
+      <Button onClick={() => openDialog(LESSON_EDITOR)}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
     </LessonShareDialog>
   );
 }

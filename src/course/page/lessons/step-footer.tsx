@@ -8,7 +8,6 @@ import { Button } from '#laboratory/components/button.tsx';
 import { IconButton } from '#laboratory/components/icon-button.tsx';
 import { useActions } from '#laboratory/context/lab-context.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { DEMO_ROUTE } from '#laboratory/state/routes.ts';
 import type { NarratedQuestion, NarratedStep } from '../../lessons/narrate-lesson';
 import { type ActiveLesson, hasOpenTask, mustAnswer } from '../session/active-lesson';
 import {
@@ -22,6 +21,7 @@ import {
 import { currentAttempt, startOver } from '../session/lesson-attempt';
 import { isPresentation } from '../session/session';
 import { useSession } from '../session/store';
+import { DEMO_ROUTE } from '../state/routes';
 import { AutoplaySwitch } from './autoplay-switch';
 import { LessonFooter } from './lesson-footer';
 import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';
