@@ -1,5 +1,6 @@
 // How the page reads files, and opens those of the types that other products add. The application passes this in.
 import { createContext } from 'react';
+import { createPlainFileWorker } from '#simulator/interop/files/create-plain-worker.ts';
 import type { CreateFileWorker } from '#simulator/interop/files/files-client.ts';
 import type { InputFormat } from '#simulator/interop/files/input-formats.ts';
 
@@ -20,10 +21,6 @@ export interface FileHandlers {
 }
 
 export const FileHandlersContext = createContext<FileHandlers>({
-  createWorker: () =>
-    new Worker(new URL('../../simulator/interop/files/plain-files.worker.ts', import.meta.url), {
-      type: 'module',
-      name: 'files',
-    }),
+  createWorker: createPlainFileWorker,
   loadOpeners: async () => ({}),
 });

@@ -8,10 +8,10 @@ import { useSize } from '#laboratory/browser/use-size.ts';
 import { PinnedEnd } from '#laboratory/components/pinned-end.tsx';
 import { ScrollRegion } from '#laboratory/components/scroll-region.tsx';
 import { TableHead } from '#laboratory/components/table-head.tsx';
-import { createPoolHook } from '#laboratory/context/use-design-runs.ts';
+import { usePoolRuns } from '#laboratory/context/use-design-runs.ts';
 import { isFinished } from '#simulator/analysis/design-pool/design-pool.ts';
 import type { BriefResults, NarratedTask } from '../../lessons/narrate-task';
-import type { PlayDesignWorker } from '../../lessons/play-design.worker';
+import { playDesignPool } from '../../lessons/play-design-pool';
 import { controlValue, everyDesign } from '../../lessons/task-schema';
 import { LimitMark } from '../designs/limit-mark';
 import type { ActiveLesson } from '../session/active-lesson';
@@ -28,10 +28,6 @@ interface Point {
   /** Whether the learner ran this design last. */
   readonly isOwn: boolean;
 }
-
-const usePlayedDesigns = createPoolHook<PlayDesignWorker>(
-  () => new Worker(new URL('../../lessons/play-design.worker.ts', import.meta.url), { type: 'module', name: 'design' }),
-);
 
 export function DesignSpace({ lesson }: { readonly lesson: ActiveLesson }) {
   const step = lesson.story.steps.findLastIndex(({ task }, i) => i <= lesson.step && task?.briefs !== undefined);
@@ -53,7 +49,7 @@ function AllDesigns({ lesson, step, task }: AllDesignsProps) {
   const designs = useMemo(() => everyDesign(controls), [controls]);
   const { text } = lesson;
   const hash = useMemo(() => textDigest(text), [text]);
-  const [played, { status, error }] = usePlayedDesigns((stateOf) =>
+  const [played, { status, error }] = usePoolRuns(playDesignPool, (stateOf) =>
     designs.map((design, id) =>
       stateOf({ id: `${hash} ${step} ${id}`, run: (worker) => worker.call('playDesign', text, step, design) }),
     ),

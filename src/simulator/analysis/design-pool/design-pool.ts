@@ -61,19 +61,23 @@ export function jobsFor(scenario: Scenario, timing?: Timing) {
   };
 }
 
-export const createDesignWorker = (): Worker =>
-  new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' });
-
 export class DesignPool<Api extends WorkerApi> {
   private states: JobStates = new Map();
   /** The job that each worker is running. */
   private readonly workers = new Map<WorkerClient<Api>, Job<unknown, Api> | undefined>();
   private queue: Job<unknown, Api>[] = [];
+  private readonly listeners = new Set<() => void>();
 
-  constructor(
-    private readonly createWorker: () => Worker,
-    private readonly onChange: (states: JobStates) => void,
-  ) {}
+  constructor(private readonly createWorker: () => Worker) {}
+
+  /** Returns the same map until a job's state changes. */
+  readonly snapshot = (): JobStates => this.states;
+
+  /** Returns a function that removes the listener. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
 
   /** Starts the jobs that have no result, in order, and stops all others. */
   schedule(jobs: readonly Job<unknown, Api>[]): void {
@@ -98,7 +102,7 @@ export class DesignPool<Api extends WorkerApi> {
 
   private update(states: JobStates): void {
     this.states = states;
-    this.onChange(states);
+    for (const listener of this.listeners) listener();
   }
 
   private stopWorkers(shouldStop: (job: Job<unknown, Api> | undefined) => boolean): void {
@@ -143,3 +147,8 @@ export class DesignPool<Api extends WorkerApi> {
     this.dispatch();
   }
 }
+
+/** Its results outlast a page, so that returning to it runs nothing again. */
+export const designPool = new DesignPool<DesignWorker>(
+  () => new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' }),
+);
