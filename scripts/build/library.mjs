@@ -93,10 +93,11 @@ export async function ensureLibrary() {
 
   const declarations = await rollup({
     input: LIBRARY,
-    plugins: [dts({ respectExternal: true })],
+    // Without the tsconfig, the plugin resolves modules as Node 10 did, which knows no `#home/…` imports.
+    plugins: [dts({ respectExternal: true, tsconfig: join(root, 'tsconfig.json') })],
     onwarn(warning, warn) {
       // The plugin warns of declarations that users could not compile against, such as a type without an export.
-      if (warning.plugin === 'dts') throw new Error(warning.message);
+      if (warning.plugin === 'dts' || warning.code === 'UNRESOLVED_IMPORT') throw new Error(warning.message);
       warn(warning);
     },
   });
