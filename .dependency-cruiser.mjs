@@ -25,7 +25,7 @@ const MAY_IMPORT = {
   'simulator/interop': [...LAB, 'simulator/analysis'],
   'simulator/swarm': [PROTOCOL, STORAGE, ...simulator('cluster', 'trace', 'checks', 'lab')],
   'simulator/cli': [PROTOCOL, ...simulator('trace', 'lab', 'analysis', 'interop', 'swarm')],
-  'course/classroom': simulator('trace', 'lab'),
+  'course/classroom': simulator('trace', 'lab', 'cli'),
 };
 
 /** The page's code: the laboratory, and the folder `page` of each home above it. */

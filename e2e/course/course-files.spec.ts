@@ -1,9 +1,9 @@
 // The course's files open when they are dropped on the laboratory.
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '#base/testing/fixtures.ts';
-import { dropFile } from './support/drop-file';
-import { openQuiet, toast } from './support/lab-page';
-import { expect, test } from './support/test';
+import { dropFile } from '../support/drop-file';
+import { openQuiet, toast } from '../support/lab-page';
+import { expect, test } from '../support/test';
 
 test('dropped progress is merged, a result opens as a run, and a lesson starts', async ({ page }) => {
   await openQuiet(page);
