@@ -176,7 +176,7 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
   const hasGuarantees = needs('extras') && !isFirstScreen;
   // With regions, a consistency level beside Put and Get takes the place of R and W.
   const hasQuorums = hasSettings && !isFirstScreen && !hasRegions;
-  const isLesson = layout === 'lesson';
+  const isGuided = layout === 'lesson';
 
   return {
     requests: needs('requests'),
@@ -196,15 +196,15 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
     'open-form': stage !== 'traffic' && !situation.isWatching,
     'quick-form': isPhoneStage && stage !== 'traffic' && !isRecording && (!situation.hasSideColumn || isFirstScreen),
     'quick-delete': needs('delete') && !needs('extras'), // only an exercise about deletes needs it there
-    'form-shortcut': needs('requests') && !isRecording && !isLesson,
+    'form-shortcut': needs('requests') && !isRecording && !isGuided,
     // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first.
-    'node-list-faults': !isRecording && !isLesson,
+    'node-list-faults': !isRecording && !isGuided,
     'fault-controls': hasFaultControls(situation),
     'node-details': stage !== 'storage' && stage !== 'traffic', // Storage describes its node; Traffic needs the room
     'view-actions': task === undefined, // they could solve the exercise
     'view-controls': true,
     'view-footer': size !== 'phone' || task === undefined, // the faults take its room
-    'request-links': !isLesson, // Why? and Show in Messages; a lesson's steps choose the view
+    'request-links': !isGuided, // Why? and Show in Messages; a lesson's steps choose the view
     'remedy-buttons': !situation.isEmbed,
     'debug-button': !situation.isEmbed,
   };

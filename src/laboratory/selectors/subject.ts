@@ -40,10 +40,10 @@ interface Cluster {
  * Returns the node whose engine the Storage view shows and narrates. In the laboratory, requests do not change it. A
  * lesson has no node picker, so there it follows them.
  */
-export function storageNode(cluster: Cluster, { node, key }: Selected, isLesson: boolean): NodeId | undefined {
+export function storageNode(cluster: Cluster, { node, key }: Selected, isGuided: boolean): NodeId | undefined {
   const { view, nodes, settings } = cluster;
   if (node !== undefined && nodes.includes(node)) return node;
-  if (isLesson) return busiestReplica(cluster, key);
+  if (isGuided) return busiestReplica(cluster, key);
 
   return key === undefined ? nodes[0] : preferenceListOf(settings, key, view.ring.changes)[0];
 }

@@ -3,7 +3,7 @@
 import { thrownMessage } from '#base/lab-error.ts';
 import { loopbackWarning } from '#base/loopback-warning.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
-import { encodeLessonLink, encodeRunLink } from '#simulator/lab/runs/run-link.ts';
+import { encodeRunLink } from '#simulator/lab/runs/run-link.ts';
 import { pageUrl } from '../browser/address';
 import { toFileName } from '../format/file-name';
 
@@ -27,14 +27,6 @@ const MAX_SAFE_URL_LENGTH = 2000;
 
 /** Builds a share link based on the page's own URL. */
 export const runLink = (run: Run): RunLink => buildShareLink(() => encodeRunLink(run));
-
-export const lessonLink = (text: string): RunLink => buildShareLink(() => encodeLessonLink(text));
-
-/** The hash with which a lesson reopens after a reload, or '' if it is too long for a link. */
-export function lessonHash(text: string): string {
-  const { address } = lessonLink(text);
-  return address === undefined ? '' : new URL(address).hash;
-}
 
 export function buildShareLink(part: () => string): RunLink {
   try {

@@ -107,8 +107,8 @@ function SharedRunDialog({
   const [chosenView, setViewChoice] = useState<string>();
   const viewChoice = chosenView ?? (start === 'moment' ? defaultChoiceAt(run, views) : AS_SHOWN);
   const [wantsSlides, setWantsSlides] = useState(false);
-  const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
-  const isOwnRun = useScreen(({ shows }) => shows.mechanisms) && !isLesson; // not in the course or an embed
+  const isGuided = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
+  const isOwnRun = useScreen(({ shows }) => shows.mechanisms) && !isGuided; // not in the course or an embed
   const shareLinks = useProductList('shareLinks');
   const [format, setFormat] = useState<'link' | 'embed'>('link');
   const [typed, setTyped] = useState('');
@@ -118,7 +118,7 @@ function SharedRunDialog({
 
   const name = typed.trim();
   const opened = start === 'beginning' ? fromBeginning(run) : run;
-  const named = { ...withViews(opened, viewChoice, isLesson ? [] : views), name: name === '' ? defaultName : name };
+  const named = { ...withViews(opened, viewChoice, isGuided ? [] : views), name: name === '' ? defaultName : name };
   const saveInBrowser = async () => {
     setSaving(true); // prevent a double click from saving twice
     requestPersistence();
@@ -143,7 +143,7 @@ function SharedRunDialog({
           <p role="status" className="basis-full text-xs text-ink-2 empty:sr-only">
             {saved !== undefined && 'To reopen it, choose it under Runs, beside the clock.'}
           </p>
-          {!isLesson && <Button onClick={() => setWantsSlides(true)}>Save as slides…</Button>}
+          {!isGuided && <Button onClick={() => setWantsSlides(true)}>Save as slides…</Button>}
           <Button onClick={() => saveJson(serialiseRun(named), runFileName(named.name))}>Download file</Button>
           <Button disabled={isSaving || saved === named.name} onClick={() => void saveInBrowser()}>
             {saved === named.name ? 'Saved' : 'Save in this browser'}

@@ -96,8 +96,8 @@ export function recordViewHistory(): () => void {
   let switching: ReturnType<typeof setTimeout> | undefined;
   const onChoice = ({ stage, dialog }: UiState, before: UiState): void => {
     if (stage === before.stage && dialog === before.dialog) return;
-    const isLessonStep = shownRun(useRuns.getState())?.activity === 'lesson';
-    const opensView = stage !== before.stage && !isLessonStep && switching === undefined;
+    const isGuidedStep = shownRun(useRuns.getState())?.activity === 'lesson';
+    const opensView = stage !== before.stage && !isGuidedStep && switching === undefined;
     const opensDialog = dialog !== before.dialog && dialog !== undefined && dialog !== dialogFromUrl();
     const isReusable = current?.isClosed === true || before.dialog === 'palette';
     if (!isRecording) refresh();

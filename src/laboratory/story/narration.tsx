@@ -124,15 +124,15 @@ function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording 
     return { ...lists, source: watched, framing: watched, isWatched: true, views: { rulesOf, subjectOfCaption } };
   }
 
-  const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
+  const isGuided = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
   let open = openView(lab);
-  if (isLesson && rulesOf(open.stage).pictureOf === 'node') {
+  if (isGuided && rulesOf(open.stage).pictureOf === 'node') {
     const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
-    open = { ...open, node: storageNode(cluster, { node, key }, isLesson) };
+    open = { ...open, node: storageNode(cluster, { node, key }, isGuided) };
   }
 
   const omits = useGuidance.getState().task?.omits;
-  return narrator.narrate({ key, open, recording, isLesson, showsEveryStep, showsDetails, omits });
+  return narrator.narrate({ key, open, recording, isGuided, showsEveryStep, showsDetails, omits });
 }
 
 /** Prepares the next recorded view that inspects nodes. The open view first gets time to take what was prepared for it. */

@@ -39,7 +39,7 @@ export interface StoryChoice {
   /** If set, the captions are those of the recorded views. */
   readonly recording?: Recording | undefined;
   /** A lesson chooses its own subjects, and gets the beats as they are. */
-  readonly isLesson?: boolean;
+  readonly isGuided?: boolean;
   readonly showsEveryStep?: boolean | undefined;
   /** With Details, a view can draw more kinds of caption. */
   readonly showsDetails?: boolean | undefined;
@@ -78,15 +78,15 @@ export class Narrator {
 
   /** Each list stays the same array until one of its beats changes. */
   narrate(choice: StoryChoice = {}): StoryView {
-    const { key, open = { stage: 'ring' }, recording, isLesson = false, showsEveryStep, showsDetails } = choice;
+    const { key, open = { stage: 'ring' }, recording, isGuided = false, showsEveryStep, showsDetails } = choice;
     const { cache } = this;
-    const story = this.reader.catchUp({ key, open, isLesson, recording });
+    const story = this.reader.catchUp({ key, open, isGuided, recording });
     if (this.options.isComplete) cache.finished([story], () => story.finish());
 
     const focus = { view: open.stage, node: rulesOf(open.stage).pictureOf === 'node' ? open.node : undefined };
-    const steps = isLesson ? this.beats(story, choice, focus) : this.captions(story, choice, focus, 'every-step');
+    const steps = isGuided ? this.beats(story, choice, focus) : this.captions(story, choice, focus, 'every-step');
     return {
-      beats: isLesson || showsEveryStep ? steps : this.captions(story, choice, focus, 'key-moments'),
+      beats: isGuided || showsEveryStep ? steps : this.captions(story, choice, focus, 'key-moments'),
       steps,
       outline: this.beats(story, choice, {}, cache.outline),
       length: this.trace.length,

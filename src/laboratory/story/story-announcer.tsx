@@ -17,7 +17,7 @@ import { useUiStore } from '../state/ui-store';
 
 /** `since` is the lab time when the page appeared. This component loads later, and catches up from that time. */
 export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
-  const isLesson = useScreen(({ guide }) => guide !== undefined); // it has captions of its own
+  const isGuided = useScreen(({ guide }) => guide !== undefined); // it has captions of its own
   const isWatching = useUiStore(({ watched }) => watched !== undefined);
   const showsUserText = useShows('user-text');
   const hasHistoryLabel = useShows('history-label') && !isWatching;
@@ -30,10 +30,10 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   const current = useNarration((story) => story.current);
 
   // A finished lesson stays at its last caption until it hands over its cluster.
-  const [isLessonTime, setLessonTime] = useState(isLesson);
-  if (isLesson && !isLessonTime) setLessonTime(true);
-  if (!isLesson && isLessonTime && !isPast) setLessonTime(false);
-  const isMuted = !showsUserText || (isLessonTime && !isWatching);
+  const [isGuidedTime, setGuidedTime] = useState(isGuided);
+  if (isGuided && !isGuidedTime) setGuidedTime(true);
+  if (!isGuided && isGuidedTime && !isPast) setGuidedTime(false);
+  const isMuted = !showsUserText || (isGuidedTime && !isWatching);
 
   const selected = useNarration(({ keyCaption, steppedTo, isRecalled, caption }) => {
     if (keyCaption !== undefined) return keyCaption;
@@ -71,13 +71,13 @@ function useHistoryAnnouncement(isEnabled: boolean): void {
 function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): void {
   const lab = useLab();
   const isLive = useUiStore(({ viewPosition }) => viewPosition === 'live');
-  const isLesson = useScreen(({ guide }) => guide !== undefined);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
   const current = useNarration((story) => story.current);
   /** The time of the latest caption, and the texts that have been announced for that time. */
   const heard = useRef(since === undefined ? undefined : { at: since, texts: new Set<string>() });
 
   useEffect(() => {
-    if (!isLive || isLesson) {
+    if (!isLive || isGuided) {
       heard.current = undefined;
       return;
     }
@@ -93,7 +93,7 @@ function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): vo
       heard.current.texts.add(identity);
       announce(showsUserText ? captionText(beat) : anonymousText(beat, lab), isResult(beat) ? 'result' : 'routine');
     }
-  }, [lab, isLive, isLesson, current, showsUserText]);
+  }, [lab, isLive, isGuided, current, showsUserText]);
 }
 
 /** A fault or an outcome, without the names, keys and values that students typed. */

@@ -21,7 +21,7 @@ const MAX_BEATS = 1000;
 interface Interest {
   readonly key: string | undefined;
   readonly open: OpenView;
-  readonly isLesson: boolean;
+  readonly isGuided: boolean;
   readonly recording: Recording | undefined;
 }
 
@@ -51,13 +51,13 @@ export class StoryReader {
   /** Reads the new events. Returns another story if it has had to start again. */
   catchUp(interest: Interest): Story {
     const { trace } = this;
-    const { key, open, isLesson, recording } = interest;
+    const { key, open, isGuided, recording } = interest;
     const { firstIndex, length } = trace;
     const hasOtherKey = key !== this.story.key && !(this.followsRequests && this.story.key !== undefined);
 
     if (this.isOutdated(interest, hasOtherKey)) {
       const keeps = (beat: Beat) => !recording || isNarratedIn(viewOfBeat(recording.views, beat, trace), beat);
-      this.story = new Story(key, MAX_BEATS, { start: trace.earliestView(), keeps, followsUser: !isLesson });
+      this.story = new Story(key, MAX_BEATS, { start: trace.earliestView(), keeps, followsUser: !isGuided });
       this.read = { from: firstIndex, to: firstIndex, views: 0 };
     } else if (hasOtherKey) this.story.key = key;
     if (recording === undefined || this.read.views >= recording.views.length)
@@ -79,10 +79,10 @@ export class StoryReader {
   }
 
   /** Whether sessions were attached or unread events dropped, or the story so far would now have other beats. */
-  private isOutdated({ open, isLesson, recording }: Interest, hasOtherKey: boolean): boolean {
+  private isOutdated({ open, isGuided, recording }: Interest, hasOtherKey: boolean): boolean {
     const { last, read, trace } = this;
     if (last === undefined || trace.firstIndex < read.from || trace.firstIndex > read.to) return true;
-    if (isLesson !== last.isLesson || recording !== last.recording) return true;
+    if (isGuided !== last.isGuided || recording !== last.recording) return true;
 
     const hasOtherReplicas = recording === undefined && !areSameReplicas(replicasIn(open), replicasIn(last.open));
     return (hasOtherKey || hasOtherReplicas) && this.story.dependsOnSelection;

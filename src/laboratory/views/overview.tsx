@@ -62,13 +62,13 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const hasOwnColumn = useShows('mechanisms-column') && !isOnSlide;
   const hasLargeRing = useHasLargeRing();
 
-  const isLesson = useScreen(({ guide }) => guide !== undefined);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isHighlighted = useScreen(({ guide }) => guide?.needsFigure === true);
-  const mayKeep = useShows('user-text') && !isLesson;
+  const mayKeep = useShows('user-text') && !isGuided;
   const kept = useNarration(({ keptFigure }) => (mayKeep ? keptFigure : undefined));
   const followed = useFollowedFigure();
   // An embed has no rows, so its one figure must be that of the caption.
-  const isEmbeddedRun = IS_EMBED && !isLesson;
+  const isEmbeddedRun = IS_EMBED && !isGuided;
   const needed = useNarration((story) => (isEmbeddedRun ? figureNeededBy(story.caption) : undefined));
   const figure = given ?? needed ?? kept ?? followed;
 

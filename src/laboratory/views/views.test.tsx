@@ -42,11 +42,11 @@ describe('Gossip', () => {
   }
 
   /** Mounts the row, and the figure in every room. */
-  async function mountAll(lab: ObservableLab, isLesson = false): Promise<void> {
+  async function mountAll(lab: ObservableLab, isGuided = false): Promise<void> {
     const strip = (
       <div className="flex h-full flex-col flex-wrap content-start bg-panel">
         <div className="grid text-sm" style={{ width: 376, padding: '4px 12px', gridTemplateColumns: '56px 1fr' }}>
-          {!isLesson && <GossipRow />}
+          {!isGuided && <GossipRow />}
         </div>
         {ROOMS.map((room) => (
           <div key={room.width} id={`room-${room.width}`} className="border border-line" style={room}>
@@ -55,7 +55,7 @@ describe('Gossip', () => {
         ))}
       </div>
     );
-    await mount(<MainDiagram value={isLesson}>{strip}</MainDiagram>, { lab, window: [1530, 460] });
+    await mount(<MainDiagram value={isGuided}>{strip}</MainDiagram>, { lab, window: [1530, 460] });
   }
 
   function expectAllToFit(): void {

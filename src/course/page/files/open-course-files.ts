@@ -1,9 +1,9 @@
 // Opens a lesson or saved progress that the user has dropped on the page or chosen.
 import { toast } from '#laboratory/browser/toast.ts';
 import type { FileToOpen } from '#laboratory/context/file-handlers.ts';
-import { lessonHash } from '#laboratory/sharing/run-names-and-links.ts';
 import { startLesson } from '../session/commands';
 import { importProgress, storedProgress } from '../state/course-progress';
+import { lessonHash } from '../state/lesson-links';
 
 export async function openLessonFile({ text }: FileToOpen): Promise<void> {
   await startLesson(text, { hash: lessonHash(text) });

@@ -8,7 +8,6 @@ import { showError } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { DialogFrame } from '#laboratory/components/dialog-frame.tsx';
 import { startPlaying } from '#laboratory/playback/store.ts';
-import { lessonHash } from '#laboratory/sharing/run-names-and-links.ts';
 import { openRun } from '#laboratory/state/open-run.ts';
 import { closeRun, labOf, useRuns } from '#laboratory/state/runs.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
@@ -17,6 +16,7 @@ import { type LessonTextField, withLessonText } from '../../lessons/editing/text
 import { LessonShareDialog } from '../lessons/lesson-share-dialog';
 import { leaveLesson, startLesson } from '../session/commands';
 import { useRecordingRun } from '../state/lesson-draft';
+import { lessonHash } from '../state/lesson-links';
 import { DraftField, MistakeAt, Mistakes } from './draft-field';
 import { DraftStep, textStepButton } from './draft-step';
 import { changeLesson, recordResults, setDraft, undoEdit, useDraft } from './draft-store';

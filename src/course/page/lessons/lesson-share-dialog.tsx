@@ -10,8 +10,9 @@ import { SegmentedControl } from '#laboratory/components/segmented-control.tsx';
 import { toFileName } from '#laboratory/format/file-name.ts';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from '#laboratory/sharing/embed-form.tsx';
 import { LinkField } from '#laboratory/sharing/link-field.tsx';
-import { lessonLink, localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
+import { localhostWarning } from '#laboratory/sharing/run-names-and-links.ts';
 import { type ActiveLesson, isLessonFinished, stepRoute } from '../session/active-lesson';
+import { lessonLink } from '../state/lesson-links';
 
 export function downloadLesson(text: string, title: string): void {
   const value = tryParseJson(text);

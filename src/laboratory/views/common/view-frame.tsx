@@ -40,7 +40,7 @@ interface ViewFrameProps {
 /** The frame is a CSS query container. It scrolls if the diagram is too tall. */
 export function ViewFrame(props: ViewFrameProps) {
   const { name, headline, detail, notices, controls, details, footer, action, isLoading, children } = props;
-  const isLesson = useContext(MainDiagram);
+  const isGuided = useContext(MainDiagram);
   const canAct = useCanAct();
   const hasActions = useShows('view-actions');
   const hasFooter = useShows('view-footer') && details !== undefined;
@@ -99,7 +99,7 @@ export function ViewFrame(props: ViewFrameProps) {
             )}
           </div>
         </div>
-        {isLesson && <PinnedEnd />}
+        {isGuided && <PinnedEnd />}
       </div>
       {hasFooter && (
         <div

@@ -28,8 +28,8 @@ export function EnlargedRing({ frame: { stage }, scene, view }: Omit<LayerProps,
   const { ring } = model;
   const note = useWalkNote(model);
   // A key's place could answer a lesson's question.
-  const isLesson = useScreen(({ guide }) => guide !== undefined);
-  const named = useStableValue(isLesson ? [] : namedKeys(view, scene.hidesUserText));
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
+  const named = useStableValue(isGuided ? [] : namedKeys(view, scene.hidesUserText));
   const keys = useMemo(
     () => named.map((each) => ({ ...each, ...placeOfToken(ring, ring.tokenOf(each.key)) })),
     [named, ring],

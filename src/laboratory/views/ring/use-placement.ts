@@ -63,9 +63,9 @@ export function usePlacement(): PlacementModel {
   const down = useStableValue(ring.nodes.filter((node) => isDown(view, node)));
   const request = timed?.key === key && !isSecret ? timed : undefined;
   const cutOff = useStableValue(ring.nodes.filter((node) => isUnreachable(view, node, request, fallbacks)));
-  const isLesson = useScreen(({ guide }) => guide !== undefined);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isOnSlide = useContext(OnSlide);
-  const canProbe = useShows('mechanisms') && !isLesson && !isOnSlide;
+  const canProbe = useShows('mechanisms') && !isGuided && !isOnSlide;
   const hasName = key !== undefined && isNamed && !hidden.includes('key');
   const name = hasName ? shortKey(key, view.versions.keys(), MAX_KEY_CHARACTERS).text : 'the key';
 

@@ -34,19 +34,19 @@ interface CompactionDiagramProps {
 }
 
 /** A lesson has one caption for the whole compaction, which plays by itself. */
-const LESSON_STEP_MS = 900;
+const GUIDED_STEP_MS = 900;
 
 export function CompactionDiagram({ compaction, narratedStep, omitted, room, onPlaying }: CompactionDiagramProps) {
   const { outputs, hasEnded, at, keys, listed, isLoading } = compaction;
   useLoadingPicture(isLoading);
-  const isLesson = useContext(MainDiagram);
+  const isGuided = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
 
   // Step 0 shows the inputs, each further step merges one key, and the last deletes the inputs.
   const last = hasEnded && keys.length > 0 ? keys.length + 1 : 0;
-  const played = useSteps(`${at} ${keys.length}`, isLesson ? last : 0, LESSON_STEP_MS);
-  const step = narratedStep ?? (isLesson ? played : last);
-  const isDone = hasEnded && narratedStep === undefined && !(isLesson && isLoading) && step === last;
+  const played = useSteps(`${at} ${keys.length}`, isGuided ? last : 0, GUIDED_STEP_MS);
+  const step = narratedStep ?? (isGuided ? played : last);
+  const isDone = hasEnded && narratedStep === undefined && !(isGuided && isLoading) && step === last;
   useLayoutEffect(() => onPlaying(!isDone), [isDone, onPlaying]);
   const current = isDone ? undefined : keys[step - 1];
   const restOf = (tables: readonly TableView[], drawn: number) => (isLoading ? '' : restText(tables, drawn, listed));

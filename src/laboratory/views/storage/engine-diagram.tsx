@@ -34,14 +34,14 @@ const MIN_WIDTH_WITH_FREED_PX = 660;
 
 /** Plays the headline's read or flush step by step. Returns the picture to lay out, and the one to paint. */
 function usePlayedOperation({ picture, headline, at, readStep, room, onPlaying }: EngineDiagramProps) {
-  const isLesson = useContext(MainDiagram);
+  const isGuided = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { node } = headline;
   const { read } = picture;
   const flushed = headline.kind === 'flushed' && picture.immutable === undefined ? headline.table : undefined;
 
   const last = at === undefined || isBusy ? 0 : read ? read.steps.length - 1 : Number(flushed !== undefined);
-  const playsAlone = isLesson || read === undefined;
+  const playsAlone = isGuided || read === undefined;
   const played = useSteps(`${node} ${headline.kind} ${at}`, playsAlone ? last : 0, STEP_MS[read ? 'read' : 'flush']);
   const step = playsAlone ? played : (readStep ?? last);
   const isPlaying = step < last;
@@ -66,11 +66,11 @@ export function EngineDiagram(props: EngineDiagramProps) {
   const headline = isOld ? ({ kind: 'unknown', node: props.headline.node } as const) : props.headline;
 
   const { laidOut, painted: picture, isReading } = usePlayedOperation({ ...props, headline });
-  const isLesson = useContext(MainDiagram);
+  const isGuided = useContext(MainDiagram);
   const showsFilters = useScreen(({ guide }) => guide?.highlighted.includes('filter') === true);
   // A flush is about its entries, so the laboratory lists them even without Details.
   const omitted =
-    headline.kind === 'flushed' && !isLesson ? props.omitted.filter((part) => part !== 'entries') : props.omitted;
+    headline.kind === 'flushed' && !isGuided ? props.omitted.filter((part) => part !== 'entries') : props.omitted;
 
   const fitted = useFitted(room, (within) => layOutEngine(laidOut, headline, omitted, within, showsFilters));
   const { memory, disk, isWide, cards, levels, vacancy, turns, label } = fitted.layout;
@@ -87,7 +87,7 @@ export function EngineDiagram(props: EngineDiagramProps) {
         isStill={isBusy}
         role="group"
         aria-label={describeEngine(headline.node, picture, fitted.layout)}
-        className={isLesson ? '' : 'mt-0'}
+        className={isGuided ? '' : 'mt-0'}
       >
         {memory && (
           <div

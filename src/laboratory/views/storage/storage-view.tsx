@@ -56,13 +56,13 @@ export function StorageView() {
     [config, displayed.key, changes],
   );
 
-  const isLesson = useContext(MainDiagram);
+  const isGuided = useContext(MainDiagram);
   const node = useViewSelector(({ view }) =>
-    storageNode({ view, nodes, settings: config }, { node: displayed.node, key: selectedKey }, isLesson),
+    storageNode({ view, nodes, settings: config }, { node: displayed.node, key: selectedKey }, isGuided),
   );
 
   // A key that is only on display does not choose the node, so the view opens with it selected.
-  const isOwnChoice = useShows('client-form') && !isLesson;
+  const isOwnChoice = useShows('client-form') && !isGuided;
   const isOnSlide = useContext(OnSlide);
   // biome-ignore lint/correctness/useExhaustiveDependencies: later captions must not change the node
   useEffect(() => {

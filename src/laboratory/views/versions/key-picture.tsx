@@ -107,7 +107,7 @@ export function KeyVersionsLayout({ followed, room }: { readonly followed: Shown
 function Replicas({ model, isAlone }: { readonly model: KeyModel; readonly isAlone: boolean }) {
   const { trace } = useLab();
   const source = useViewSource();
-  const isLesson = useScreen(({ guide }) => guide !== undefined);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
 
   const { answer, question } = useMemo(() => {
     const { viewPosition } = useUiStore.getState();
@@ -133,7 +133,7 @@ function Replicas({ model, isAlone }: { readonly model: KeyModel; readonly isAlo
           {answer.gist}
         </p>
       )}
-      <WhyRows answer={isAlone ? { ...answer, writes: [] } : answer} onSelect={isLesson ? undefined : visit} />
+      <WhyRows answer={isAlone ? { ...answer, writes: [] } : answer} onSelect={isGuided ? undefined : visit} />
     </section>
   );
 }
