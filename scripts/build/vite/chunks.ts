@@ -26,6 +26,8 @@ const ON_DEMAND = [
   'src/laboratory/file-import/open-files.ts',
   'src/app/page/file-openers.ts',
   'src/debugger/page/conflict-page.tsx',
+  'src/debugger/page/conflict-form.ts',
+  'src/debugger/page/conflict-import.ts',
   'src/debugger/page/open-siblings.ts',
   'src/laboratory/compare',
   'src/app/page/embed',
