@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 
-const LESSON_MODULE = '../../../../course/lessons/lesson';
+const LESSON_MODULE = '../../lessons/lesson';
 
 it('loading the demo validates no other lesson', { tags: 'long' }, async () => {
   // Test files share their modules, so another may have loaded the lessons already.
