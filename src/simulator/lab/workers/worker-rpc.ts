@@ -51,8 +51,8 @@ export function connectWorker<Api extends WorkerApi>(
     if (stopped !== undefined) return;
 
     stopped = reason;
-    worker.terminate();
     dispatch[releaseProxy](); // otherwise Comlink keeps the worker for ever, and through `reason`'s stack its owner
+    worker.terminate();
     for (const reject of pending) reject(reason);
     pending.clear();
   };
