@@ -1,5 +1,5 @@
 // @module-tag long
-// The views Gossip, Storage and Traffic.
+// The views Gossip, Storage, Traffic and Versions.
 
 import axe from 'axe-core';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -10,6 +10,8 @@ import { writeUntil } from '../actions/sample-data';
 import type { ConfigInput } from '../context/page-context';
 import type { DiagramPart } from '../guidance/parts';
 import { MainDiagram, useScreen } from '../screen/use-screen';
+import { useIsImporting } from '../state/importing';
+import { useUiStore } from '../state/ui-store';
 import { Narrator } from '../story/narrator';
 import { createLab, mount, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
@@ -402,4 +404,21 @@ describe('Traffic', () => {
     const figures = cells.elements().map(({ textContent }) => Number(textContent));
     expect(figures.slice(2, 4)).toEqual([failed - unknown, unknown]);
   });
+});
+
+it('Versions has current rows for its replicas if it is drawn between two refreshes', async () => {
+  const lab = await createLab({ nodes: 3, w: 3 });
+  await lab.put('cart', 'pen');
+  await mount(<StageView stage="versions" />, { lab, ui: { selectedKey: 'cart', showsDetails: true } });
+  const rows = page.getByRole('list', { name: 'Replicas', exact: true });
+  await expect.element(rows.getByText(/Stored D1/)).toBeVisible();
+
+  useIsImporting.setState(true); // holds the refreshes, while the live view changes in place
+  const { request } = await lab.put('cart', 'ink');
+  lab.trace.latest();
+  useUiStore.setState({ selectedRequest: request });
+  await expect.element(page.getByText('ink', { exact: true }).first()).toBeVisible();
+  useIsImporting.setState(false);
+
+  await expect.poll(() => rows.element().textContent).toContain('D2');
 });

@@ -111,7 +111,10 @@ function Replicas({ model, isAlone }: { readonly model: KeyModel; readonly isAlo
 
   const { answer, question } = useMemo(() => {
     const { viewPosition } = useUiStore.getState();
-    const until = (viewPosition === 'live' ? undefined : viewPosition.index) ?? trace.indexAfter(source.snapshot().at);
+    const { live, at } = source.snapshot();
+    // A live view changes in place, so `model` can be newer than `at`, and then does not change at the next refresh.
+    const shownEnd = live ? trace.length : trace.indexAfter(at);
+    const until = (viewPosition === 'live' ? undefined : viewPosition.index) ?? shownEnd;
     const request = model.staleRead?.request.request;
     const found = request === undefined ? whyKey(trace, model.name, until, true) : whyRequest(trace, request);
     return {
