@@ -1,5 +1,5 @@
-// Gives tests the page's lab without making them a program. The page changes its playback once a method has been read
-// from `window.ringside`, and tests should see the playback that a user has.
+// Gives tests the page's lab without making them a program, unless they send a request. The page changes its playback
+// once a method has been read from `window.ringside`, and tests should see the playback that a user has.
 import type { JSHandle, Page } from 'playwright';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
 
@@ -9,6 +9,9 @@ export function observe(handle: Lab | undefined): Lab | undefined {
 
   return new Proxy(handle, {
     get(target, name, receiver) {
+      // A program's request sets the key.
+      if (['put', 'get', 'delete', 'client'].includes(String(name))) return Reflect.get(target, name);
+
       const own = Object.getOwnPropertyDescriptor(target, name);
       return own === undefined ? Reflect.get(Object.getPrototypeOf(target), name, receiver) : own.value;
     },

@@ -10,6 +10,7 @@ import { FileHandlersContext } from '#laboratory/context/file-handlers.ts';
 import { ProductsContext } from '#laboratory/context/products.ts';
 import { persistForms } from '#laboratory/state/persist-forms.ts';
 import { requestPersistenceOnWrite, watchForFirstInput } from '#laboratory/state/persistent-storage.ts';
+import { followProgramKeys } from '#laboratory/state/program-key.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { App } from './app';
 import { FILE_HANDLERS } from './file-handlers';
@@ -18,6 +19,7 @@ import { ScreenProviders } from './screen-providers';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
+  followProgramKeys();
   watchForFirstInput();
   useRuns.subscribe(({ mainLab }, before) => {
     if (mainLab !== undefined && mainLab !== before.mainLab) requestPersistenceOnWrite(mainLab);

@@ -23,7 +23,8 @@ import { onSurplusRun, reopenRun } from '#laboratory/state/open-run.ts';
 import { endAwaitingShownRun } from '#laboratory/state/restoring.ts';
 import { linkOf, parseRoute, type RouteParsers } from '#laboratory/state/routes.ts';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, showRun, useRuns, waitFor } from '#laboratory/state/runs.ts';
-import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
+import { chosenNode, useUiStore } from '#laboratory/state/ui-store.ts';
 import { withoutHistoryEntry } from '#laboratory/state/view-history.ts';
 import { copyLegacyWork } from '#laboratory/state/work-document.ts';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '#laboratory/state/workspace-record.ts';
@@ -113,8 +114,8 @@ function save(): void {
   if (mainLab === undefined) return;
   // Activities reopen from their address, so their runs and branches are not saved.
   const runs = all.filter(({ isAutosaved }) => isAutosaved);
-  const { viewPosition, stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest, forms } =
-    useUiStore.getState();
+  const ui = useUiStore.getState();
+  const { viewPosition, stage, keptFigure, phoneTab, selectedRequest, forms } = ui;
   const responses = [...forms].flatMap(([client, { given }]) =>
     given?.single === undefined ? [] : { client, request: given.request, value: toValueInput(given.single) },
   );
@@ -144,8 +145,8 @@ function save(): void {
       stage,
       keptFigure,
       phoneTab,
-      selectedKey,
-      selectedNode,
+      selectedKey: ui.keyCause === 'default' ? undefined : ui.selectedKey,
+      selectedNode: chosenNode(ui),
       selectedRequest,
       responses,
     },
@@ -262,7 +263,8 @@ function restoreView({ at, responses, ...view }: Workspace['view'], lab: Observa
   const { stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
   const { choose, select } = useUiStore.getState();
   withoutHistoryEntry(() => choose({ stage, keptFigure, phoneTab }));
-  select({ selectedKey, selectedNode, selectedRequest });
+  if (selectedKey !== undefined) setKey(selectedKey);
+  select({ selectedNode, selectedRequest });
   for (const { client, request, value } of responses) {
     const read = parseValueInput(value.text, value.type);
     if (read.ok) changeForm(client, (form) => ({ ...form, given: { request, single: read.value } }));

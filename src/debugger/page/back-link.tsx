@@ -1,11 +1,12 @@
 // The way out of the debugger. For a key's siblings, it leads to the Resolve dialog, with the function's result.
+
 import { useEffect } from 'react';
 import { navigate, onHashChange } from '#laboratory/browser/address.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import type { MergeToolResult } from '#laboratory/resolve/resolve-dialog.tsx';
+import { openResolveDialog } from '#laboratory/state/clients.ts';
 import { CLUSTER_ROUTE } from '#laboratory/state/routes.ts';
 import { showRun, useRuns } from '#laboratory/state/runs.ts';
-import { openDialog } from '#laboratory/state/ui-store.ts';
 import type { MergeOutcome } from '../conflicts/checker/own-conflict';
 import { valueText } from '../conflicts/model/diff';
 import type { Conflict } from '../conflicts/model/field';
@@ -19,7 +20,7 @@ function returnToResolve(run: string, key: string): void {
   const stopListening = onHashChange(() => {
     stopListening();
     if (useRuns.getState().shown !== run) showRun(run);
-    openDialog('resolve', { selectedKey: key });
+    openResolveDialog({ key });
   });
   navigate('#'); // unlike the cluster's own address, this one does not switch to the main cluster
 }

@@ -1,8 +1,9 @@
 // Opens a key's siblings in the conflict debugger.
 
 import { navigate } from '#laboratory/browser/address.ts';
+import { openResolveDialog } from '#laboratory/state/clients.ts';
 import { shownRun, useRuns } from '#laboratory/state/runs.ts';
-import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
+import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { findKeyAncestry, type SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { commonAncestors } from '#simulator/trace/projections/version-graph.ts';
@@ -71,7 +72,7 @@ export async function debugConflict(
 /** If the page no longer has the values of the versions `ids`, opens the dialog that reads them from the replicas. */
 export function debugVersions(lab: ObservableLab, key: string, ids: readonly string[]): void {
   const ancestry = findKeyAncestry(lab, key, ids);
-  if (ancestry === undefined) openDialog('resolve', { selectedKey: key });
+  if (ancestry === undefined) openResolveDialog({ key });
   else {
     const { base, order } = ancestry;
     const siblings = [order.first, ...order.rest.map(({ sibling }) => sibling)];

@@ -6,6 +6,7 @@ import { toast } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { openRun } from '#laboratory/state/open-run.ts';
 import { closeRun, useRuns } from '#laboratory/state/runs.ts';
+import { selectRequest } from '#laboratory/state/select-request.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { judgedPlaces } from '../conflicts/checker/judged-places';
@@ -40,9 +41,8 @@ export function ReplayButton({ replay, conclusion, conflict, result, model }: Re
     try {
       if (!(await openRun(run, { mergeConclusion: conclusion, mergeMarks: marksOf(conflict, result, model) }))) return;
 
-      const { select, choose } = useUiStore.getState();
-      select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
-      choose({ stage: 'versions', phoneTab: 'ring' });
+      selectRequest(run.shown?.request);
+      useUiStore.getState().choose({ stage: 'versions', phoneTab: 'ring' });
     } catch (thrown) {
       toast.error(thrownMessage(thrown));
       navigate(DEBUG_CONFLICT_ROUTE);

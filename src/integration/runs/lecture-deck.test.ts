@@ -21,7 +21,7 @@ async function openLecture(path: string, stage?: string) {
   const text = (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
   const run = decodeRunLink(text) ?? parseRun(text);
   const lab = await replay(run);
-  const deck = await planDeck(stage ? { ...run, shown: { stage } } : run, lab, { selectedKey: run.shown?.key });
+  const deck = await planDeck(stage ? { ...run, shown: { stage } } : run, lab, { narratedKey: run.shown?.key });
 
   const isTicked = (slide: unknown) => deck.defaults.some((each) => each === slide);
   const ticked = deck.scenes.filter(({ slides }) =>

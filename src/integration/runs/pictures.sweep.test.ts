@@ -9,8 +9,7 @@ import { sweep } from '#base/testing/sweep.ts';
 import { parseStage, STAGES, type Stage } from '#base/view-names.ts';
 import { writeUntil } from '#laboratory/actions/sample-data.ts';
 import { nodesInView } from '#laboratory/context/nodes.ts';
-import { firstChoice } from '#laboratory/playback/choice.ts';
-import { narrated } from '#laboratory/playback/narrated.ts';
+import { keyAtPlayhead, narrated } from '#laboratory/playback/narrated.ts';
 import { type Choice, type Following, NO_CAPTION } from '#laboratory/playback/playback.ts';
 import { VISIBLE_PAGE } from '#laboratory/playback/testing/simulated-page.ts';
 import { storageNode } from '#laboratory/selectors/subject.ts';
@@ -103,7 +102,9 @@ function showCaption(page: Page, caption: Beat, beats: readonly Beat[], followin
     choice: choice ?? { view: 'recorded' },
   } as const;
 
-  const { stage, subject } = narrated(narrative, following.choices, viewAt(page, position));
+  // The user steps to each caption, which sets the key.
+  const key = keyAtPlayhead({ ...narrative, page: { ...VISIBLE_PAGE, position: caption } }) ?? following.choices.key;
+  const { stage, subject } = narrated(narrative, { ...following.choices, key }, viewAt(page, position));
   const playhead = position === 'live' ? { at: lab.now(), index: trace.length } : caption;
   return { stage, moment: momentOf(page, { selection: subject, caption }, playhead) };
 }
@@ -223,20 +224,6 @@ async function statementsAt(page: Page, stage: Stage, shown: Shown) {
   return structuredClone({ requests, view: (await READERS[stage](moment, page)).says });
 }
 
-/** Undoes a put as the page does: in a branch that inherits the selected key. */
-async function undoPut(lab: ObservableLab, key: string): Promise<void> {
-  const branch = await replayWithHistory(await branchOf(lab, addTime(lab.commandLog().at(-1)?.at ?? lab.now(), -1)));
-  const page = openPage(branch);
-  const captions = await captionsOf(page, key, { stage: 'ring' });
-  const caption = captions.at(-1);
-  assert(caption?.key !== undefined && caption.key !== key);
-
-  const following = { choices: { key, stage: 'ring' }, followsKeys: true, isBranch: true } as const;
-  const choice = firstChoice(following, 'chosen', page);
-  await expectPicture(page, 'ring', showCaption(page, caption, captions, following, choice).moment);
-  await branch.close();
-}
-
 const versionsIn = ({ statement }: Beat): readonly string[] =>
   ('versions' in statement ? (statement.versions ?? []) : []).flatMap(({ id }) => id ?? []);
 
@@ -296,9 +283,9 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     await captionsOf(page, key, open);
     const acting = action();
     const choices = { key, node: open.node, stage: parseStage(open.stage) ?? 'ring' };
-    const following = { choices, followsKeys: true, isBranch: false };
+    const following = { choices };
     // Traffic does not wait for its captions, so its live plot is ahead of them.
-    const choice = open.stage === 'traffic' ? undefined : firstChoice(following, 'chosen', page);
+    const choice = open.stage === 'traffic' ? undefined : ({ view: 'chosen' } as const);
     await acting;
     await lab.runFor(waitMs);
 
@@ -360,13 +347,12 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
 
   for (const name of KEYS) await scene({ stage: 'ring' }, () => put(name));
   await scene({ stage: 'ring' }, () => put('usre:42'));
-  await undoPut(lab, 'usre:42');
   for (const play of random.sample(Object.values(scenes), 5)) await play();
 
   await scene({ stage: 'traffic' }, () => lab.startLoad({ perSecond: 200, keys: 40, durationMs: 2200 }), 1800);
   await scene({ stage: 'traffic' }, () => lab.partition([['n1', 'n2']]), 2500);
   await scene({ stage: 'traffic' }, () => lab.heal(), 3000);
-  expect([...lab.view('requests').recent.values()].filter(({ key }) => KEYS.includes(key))).toEqual([]);
+  expect(lab.view('requests').recent.size).toBe(500);
 
   expect(new Set(said.map(({ stage }) => stage))).toEqual(new Set(STAGES));
   for (const { stage, shown, statements } of said)
@@ -393,8 +379,6 @@ it.each(sweep({ whole: 20, sample: 2 }))(
     const recordedView = (caption: Beat) => page.narrator.recordedView(page.recording, caption);
     const following = {
       choices: { stage: 'ring' },
-      followsKeys: true,
-      isBranch: false,
       shared: {},
       recordedView,
     } as const;

@@ -16,6 +16,7 @@ import type {
 import { awaitsContext, pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import type { Operation } from '#simulator/trace/events/event.ts';
 import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
+import { firstKeyOfLoad } from '#simulator/trace/views/load-views.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { toValueInput } from '../format/values';
@@ -25,6 +26,7 @@ import { useScreen } from '../screen/use-screen';
 import { withResponse, withSentValue } from '../state/client-form';
 import { changeForm, formOptions } from '../state/clients';
 import { routeOf } from '../state/plugs';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
 import { type ActionRunner, createActionRunner, mayAct } from './action-runner';
@@ -212,6 +214,9 @@ function trafficActions(lab: ObservableLab, run: ActionRunner) {
   const replaceLoads = async (): Promise<void> => {
     const earlier = sendingLoads(lab.view('loads'));
     const options = trafficOptions(useWorkload.getState(), lab.config, [...lab.view('nodes').keys()]);
+    // The pictures would otherwise stay empty.
+    if (!lab.view('versions').has(useUiStore.getState().selectedKey))
+      setKey(firstKeyOfLoad(useWorkload.getState()), 'move');
     await lab.startLoad(options);
 
     const stillSending = sendingLoads(lab.view('loads')).filter((plan) =>

@@ -7,12 +7,12 @@ import type { Beat } from '#simulator/trace/story/beat.ts';
 import { toast, withErrorToast } from '../browser/toast';
 import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';
+import { moveTo, takeCaptionKey } from '../playback/key-moves';
 import { isPausedRecording, useReplay } from '../playback/rerun-playback';
 import { playbackOf } from '../playback/store';
-import { selectKeyAndFillForm } from '../state/clients';
 import { labOf, useRuns } from '../state/runs';
 import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
-import { makeChoice, useUiStore } from '../state/ui-store';
+import { makeChoice, useUiStore, type ViewPosition } from '../state/ui-store';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 import { openBranch } from './branch-actions';
 
@@ -23,10 +23,15 @@ export function playbackActions(lab: ObservableLab) {
   const playback = playbackOf(lab);
   const pause = () => playback.dispatch({ kind: 'Pause' });
   const currentViewPosition = () => useUiStore.getState().viewPosition;
-  const goTo = useUiStore.getState().goTo;
+  const goTo = (position: ViewPosition) => moveTo(lab, position);
+  // Steps through the events of one key must not change it.
+  const stepTo = (position: ViewPosition) => {
+    const ui = useUiStore.getState();
+    (ui.stride === 'key' ? ui.goTo : goTo)(position);
+  };
   const createStepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
-    const { selectedKey } = useUiStore.getState();
-    return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
+    const key = useUiStore.getState().selectedKey || undefined;
+    return (event: LabEvent) => stepStopsAt(event, stride, key);
   };
   const seekToStart = async (playing?: true): Promise<void> => {
     pause();
@@ -73,7 +78,7 @@ export function playbackActions(lab: ObservableLab) {
             ? nextStepIndex(lab, index)
             : findStep(lab.trace, index, 1, createStepEndPredicate(stride));
         pause();
-        goTo(next === undefined ? 'live' : positionAfter(lab, next));
+        stepTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
       else {
         const ends = createStepEndPredicate(stride);
@@ -98,7 +103,7 @@ export function playbackActions(lab: ObservableLab) {
           ? previousStepIndex(lab, index)
           : findStep(lab.trace, index, -1, createStepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
-      else goTo(positionAfter(lab, before));
+      else stepTo(positionAfter(lab, before));
     },
     setSpeed: (speed: Speed) => playback.dispatch({ kind: 'SetSpeed', speed }),
     goToBeat: (beat: Beat) => goToBeat(lab, beat),
@@ -106,10 +111,8 @@ export function playbackActions(lab: ObservableLab) {
     /** Leaves a recording for its cluster, and lets that run: from the moment at which it is paused, or else from its end. */
     takeOver: async () => {
       makeChoice();
-      const key = playback.state.choice.pinned?.subject.key;
       if (!isPausedRecording(useReplay.getState(), currentViewPosition())) goTo('live');
       else if (!(await openBranch(lab, {}))) return;
-      else if (key !== undefined) selectKeyAndFillForm(key);
 
       makeChoice();
       playbackOf(labOf(useRuns.getState().shown) ?? lab).dispatch({ kind: 'Play' });
@@ -121,8 +124,13 @@ export function playbackActions(lab: ObservableLab) {
   return actions;
 }
 
-/** Moves the playhead to a still of the beat, with its messages on their way. */
 function goToBeat(lab: ObservableLab, beat: Beat): void {
+  showBeat(lab, beat);
+  takeCaptionKey(lab);
+}
+
+/** Moves the playhead to a still of the beat, with its messages on their way. The key stays. */
+export function showBeat(lab: ObservableLab, beat: Beat): void {
   const playback = playbackOf(lab);
   const next = playback.state.story?.steps.find(({ at }) => at > beat.at)?.at ?? lab.now();
   const flights = flightTimes(beat, lab.trace).filter((us) => us > 0);
@@ -140,7 +148,9 @@ async function showNextCaption(lab: ObservableLab): Promise<void> {
 
   playback.dispatch({ kind: 'SeekCaption' });
   if (!hasCaption()) await withErrorToast(() => stepUntil(lab, hasCaption, NO_NEXT_BEAT));
+  const before = playback.state.caption.current;
   playback.dispatch({ kind: 'ShowNextCaption' });
+  if (playback.state.caption.current !== before) takeCaptionKey(lab);
 }
 
 const MAX_SILENT_STEPS = 50;

@@ -37,8 +37,10 @@ import {
   useUndoState,
   whenLastActionLogged,
 } from '../state/action-history';
-import { clearLastResponses, selectKeyAndFillForm } from '../state/clients';
+import { clearLastResponses } from '../state/clients';
+import { unplugFromMissingNodes } from '../state/plugs';
 import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, replaceLab, useRuns } from '../state/runs';
+import { setKey } from '../state/selected-key';
 import { makeChoice, useUiStore } from '../state/ui-store';
 import { chooseUndo, DURING_CLASS, notify, REWINDING, UNDO_TOAST, type UndoFollower } from './undo-choice';
 
@@ -307,13 +309,16 @@ function continueWith(
   playbackOf(lab).dispatch({ kind: 'Restore', saved: { speed, isPaused: true, isAutoPaused: isPlaying } });
   if (labOf(useRuns.getState().shown) !== lab) return;
 
-  const { selectedNode, select } = useUiStore.getState();
-  const hasNode = selectedNode !== undefined && lab.view('nodes').has(selectedNode);
+  // In the Overview, a selected node has a card or a menu. In the other views, it chooses the picture.
+  const { selectedNode, nodeSelectedIn, showsNodeDetails, stage, select } = useUiStore.getState();
+  const isPicture = showsNodeDetails && stage !== 'ring' && nodeSelectedIn === stage;
+  const keepsNode = isPicture && selectedNode !== undefined && lab.view('nodes').has(selectedNode);
   const nothing = { selectedMessage: undefined, selectedRequest: undefined, selectedEventIndex: undefined };
-  select({ ...nothing, selectedNode: hasNode ? selectedNode : undefined });
+  select({ ...nothing, ...(!keepsNode && { selectedNode: undefined }) });
   useUiStore.setState({ viewPosition: 'live', question: undefined });
   clearLastResponses();
-  if (action.key !== undefined) selectKeyAndFillForm(keyToShow(lab, action.key));
+  unplugFromMissingNodes(lab);
+  if (action.key !== undefined) setKey(keyToShow(lab, action.key));
 }
 
 /** A key that does not exist, such as a mistyped one, gives way to that of the latest remaining request. */

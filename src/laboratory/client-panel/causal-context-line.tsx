@@ -8,18 +8,17 @@ import { useLab, useViewSelector } from '../context/lab-context';
 import { useCanAct } from '../context/page-context';
 import { useShows } from '../screen/use-screen';
 import { holdsValue, withValue } from '../state/client-form';
-import { changeForm } from '../state/clients';
+import { changeForm, openResolveDialog } from '../state/clients';
 import { useIsRestoring } from '../state/restoring';
-import { openDialog } from '../state/ui-store';
 import { describeCausalContext, isBehindStoredClock } from './causal-context-text';
 import type { useClient } from './use-client';
 
 export function CausalContextLine({ client }: { readonly client: ReturnType<typeof useClient> }) {
-  const { name, form, known, box } = client;
+  const { name, key, form, known, box } = client;
   const { consistency, conflicts, versioning } = useLab().config;
   const sharesClock = versioning === 'plain' && consistency !== 'cp' && conflicts !== 'last-write-wins';
   const isOutdated = useViewSelector(
-    ({ view }) => sharesClock && known !== undefined && isBehindStoredClock(known, view.versions.get(form.key)),
+    ({ view }) => sharesClock && known !== undefined && isBehindStoredClock(known, view.versions.get(key)),
   );
   const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
@@ -29,7 +28,6 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const gotSiblings = known !== undefined && returnedVersions(known).length > 1;
   const hasSiblings = gotSiblings && !form.blind;
   const received = known !== undefined && form.given?.request === known.request ? form.given.single : undefined;
-  const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
   const text = describeCausalContext({
     client: name,
     known,
@@ -46,7 +44,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
       {hasSiblings && (
         <>
           {' · '}
-          <Button look="link" disabled={!canAct} onClick={openResolveDialog} data-testid="resolve">
+          <Button look="link" disabled={!canAct} onClick={() => openResolveDialog({ key })} data-testid="resolve">
             Resolve…
           </Button>
         </>
@@ -57,7 +55,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
           <Button
             look="link"
             title="Copies it into the Value box"
-            onClick={() => changeForm(name, (before) => withValue(before, received))}
+            onClick={() => changeForm(name, (before) => withValue(before, key, received))}
           >
             {gotSiblings ? 'use their merge' : 'use its value'}
           </Button>

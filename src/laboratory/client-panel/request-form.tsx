@@ -47,8 +47,8 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
   const isSimplified = !useShows('secondary-controls');
   const hasDelete = useShows('delete');
   const hasContext = useShows('context');
-  const { form, read } = client;
-  const noKey = form.key === '';
+  const { key, read } = client;
+  const noKey = key === '';
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -62,12 +62,12 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
         id={KEY_INPUT_ID}
         aria-label="Key"
         placeholder="key"
-        value={form.key}
+        value={key}
         onChange={client.editKey}
         autoComplete="off"
         spellCheck={false}
       />
-      {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
+      {key !== key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
       <ValueField client={client} />
       <div data-in-row="" className="flex flex-wrap items-center gap-1 self-start">
         <Button
@@ -110,8 +110,8 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
 /** The form in one row, which a phone shows below the stage. In the column of a low window, it has two. */
 export function QuickForm() {
   const client = useClient();
-  const { form, box, read, editKey, editValue } = client;
-  const canSend = useCanAct() && form.key !== '';
+  const { key, box, read, editKey, editValue } = client;
+  const canSend = useCanAct() && key !== '';
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (canSend && read.ok) void client.put();
@@ -131,7 +131,7 @@ export function QuickForm() {
     >
       <RequestQueueLine client={client.name} isOverPicture />
       <ClientMenu client={client} />
-      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={editKey} />
+      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={key} onChange={editKey} />
       <Input
         {...field}
         id={VALUE_INPUT_ID}

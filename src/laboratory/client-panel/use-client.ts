@@ -8,8 +8,9 @@ import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { parseValueInput } from '../format/values';
 import type { ShownView } from '../playback/view-source';
 import { useShows } from '../screen/use-screen';
-import { type ClientForm, type ValueInput, withDraft, withTypedKey } from '../state/client-form';
+import { type ClientForm, type ValueInput, withDraft } from '../state/client-form';
 import { changeForm, useActiveClientForm } from '../state/clients';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { type ValueBox, valueBoxOf } from '../state/value-box';
 
@@ -19,29 +20,31 @@ export const VALUE_INPUT_ID = 'client-value';
 export function useClient() {
   const actions = useActions();
   const name = useUiStore((ui) => ui.client);
+  const key = useUiStore((ui) => ui.selectedKey);
   const form = useActiveClientForm();
-  const known = useViewSelector(({ view }) => lastResponseOf(view.requests, name, form.key));
-  const box = useValueBox(name, form);
+  const known = useViewSelector(({ view }) => lastResponseOf(view.requests, name, key));
+  const box = useValueBox(name, key, form);
 
   return {
     name,
+    key,
     form,
     known,
     box,
     edit: (change: Partial<Pick<ClientForm, 'blind' | 'quorum'>>) =>
       changeForm(name, (before) => ({ ...before, ...change })),
-    editKey: (key: string) => changeForm(name, (before) => withTypedKey(before, key)),
+    editKey: (typed: string) => setKey(typed, 'typing'),
     editValue: ({ text = box.text, type = box.type }: Partial<ValueInput>) =>
-      changeForm(name, (before) => withDraft(before, before.key, { text, type, typed: true })),
-    ...clientRequestHandlers(actions, name, form, box),
+      changeForm(name, (before) => withDraft(before, key, { text, type, typed: true })),
+    ...clientRequestHandlers(actions, name, key, form, box),
   };
 }
 
-function useValueBox(client: string, form: ClientForm): ValueBox {
+function useValueBox(client: string, key: string, form: ClientForm): ValueBox {
   const lab = useLab();
   const clients = useUiStore((ui) => ui.clients);
   const showsUserText = useShows('user-text');
-  const sources = { lab, client, clients, showsUserText };
+  const sources = { lab, key, client, clients, showsUserText };
 
   return useViewSelector(useShallow(({ view }: ShownView) => valueBoxOf(form, { ...sources, view })));
 }
@@ -58,15 +61,16 @@ function askForValue({ lacks }: ValueBox): void {
 }
 
 /** Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. */
-export function clientRequestHandlers(actions: Actions, name: string, form: ClientForm, box: ValueBox) {
-  const { key, blind } = form;
+export function clientRequestHandlers(actions: Actions, name: string, key: string, form: ClientForm, box: ValueBox) {
+  const { blind } = form;
   const read = parseValueInput(box.text, box.type);
   const options = blind ? { blind } : {};
   const selectKey = () => {
     const { select, stage, showsNodeDetails } = useUiStore.getState();
     // In the Overview, a selected node's outline would be taken for a part in the request.
     const keepsNode = stage !== 'ring' || showsNodeDetails;
-    select({ selectedKey: key, selectedRequest: undefined, ...(!keepsNode && { selectedNode: undefined }) });
+    setKey(key);
+    select({ selectedRequest: undefined, ...(!keepsNode && { selectedNode: undefined }) });
   };
   return {
     read,

@@ -9,7 +9,7 @@ import { NodeName } from '../components/node-name';
 import { useLab, useView, useViewSelector } from '../context/lab-context';
 import { nodesInView } from '../context/nodes';
 import { datacenterNames } from '../selectors/datacenters';
-import { formOf, useActiveClientForm } from '../state/clients';
+import { useActiveClientForm } from '../state/clients';
 import { plugClient, plugOf, viaRegion } from '../state/plugs';
 import { useUiStore } from '../state/ui-store';
 import { partitionSides } from '../views/network/scene/partition-sides';
@@ -55,7 +55,7 @@ export function ViaMenuItems() {
   const { view } = useView();
   const text = useViaText();
   const client = useUiStore((ui) => ui.client);
-  const key = useUiStore((ui) => formOf(ui, ui.client).key);
+  const key = useUiStore((ui) => ui.selectedKey);
   const nodes = nodesInView(view, lab);
   const sides = partitionSides(nodes, view);
   const replicas = key === '' ? [] : preferenceListOf(lab.config, key, view.ring.changes);

@@ -13,8 +13,10 @@ import { FIXED_SPEEDS } from '../player/speed-panel';
 import { useScreen } from '../screen/use-screen';
 import { openDynamoExample } from '../sharing/dynamo-example';
 import { MAX_CLIENTS } from '../state/client-form';
-import { activateClient, addClient, focusClientForm, formOf } from '../state/clients';
+import { activateClient, addClient, focusClientForm, formOf, openResolveDialog } from '../state/clients';
 import { COMPARE_ROUTE } from '../state/routes';
+import { selectRequest } from '../state/select-request';
+import { setKey } from '../state/selected-key';
 import type { StepMode } from '../state/step-modes';
 import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../state/ui-store';
 import { valueBoxOf } from '../state/value-box';
@@ -175,16 +177,14 @@ const isolateRtl = (text: string): string =>
   /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
 const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
 
-const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
-
 function clientItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
-  const { client, clients } = useUiStore.getState();
+  const { client, clients, selectedKey } = useUiStore.getState();
   const form = formOf(useUiStore.getState(), client);
   const showsUserText = useScreen.getState().shows['user-text'];
-  const box = valueBoxOf(form, { lab, view, client, clients, showsUserText });
-  const { put, get, remove, read } = clientRequestHandlers(actions, client, form, box);
-  const disabled = !canAct || form.key === '';
-  const key = shortLabel(form.key);
+  const box = valueBoxOf(form, { lab, view, key: selectedKey, client, clients, showsUserText });
+  const { put, get, remove, read } = clientRequestHandlers(actions, client, selectedKey, form, box);
+  const disabled = !canAct || selectedKey === '';
+  const key = shortLabel(selectedKey);
   const name = isolateRtl(client);
   return [
     {
@@ -202,7 +202,12 @@ function clientItems({ lab, view, actions, canAct }: PaletteContext): readonly P
     },
     { label: `Get ${key} as ${name}`, isCommon: true, words: ['read'], disabled, run: () => void get() },
     { label: `Delete ${key} as ${name}`, words: ['remove'], disabled, run: () => void remove() },
-    { label: `Resolve ${key}…`, words: CONFLICT_KEYWORDS, disabled, run: () => openResolveDialog(form.key) },
+    {
+      label: `Resolve ${key}…`,
+      words: CONFLICT_KEYWORDS,
+      disabled,
+      run: () => openResolveDialog({ key: selectedKey }),
+    },
     ...clients
       .filter((name) => name !== client)
       .map((name) => ({ label: `Client ${name}`, run: () => activateClient(name) })),
@@ -216,10 +221,13 @@ const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly P
   keysForSearch([...view.versions.keys()], search).flatMap((key) => {
     const disabled = !canAct;
     const count = keyStateOf(view, key).siblings.length;
-    const { client } = useUiStore.getState();
+    const get = () => {
+      setKey(key);
+      void actions.get(useUiStore.getState().client, key);
+    };
     return [
-      { label: `Select ${key}`, run: () => useUiStore.getState().select({ selectedKey: key }) },
-      { label: `Get ${key}`, disabled, run: () => void actions.get(client, key) },
+      { label: `Select ${key}`, run: () => setKey(key) },
+      { label: `Get ${key}`, disabled, run: get },
       ...(count < 2
         ? []
         : [
@@ -227,14 +235,14 @@ const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly P
               label: `Resolve the ${count} siblings of ${key}…`,
               words: CONFLICT_KEYWORDS,
               disabled,
-              run: () => openResolveDialog(key),
+              run: () => openResolveDialog({ key }),
             },
           ]),
     ];
   });
 
 function analysisItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
-  const { select, choose, selectedRequest } = useUiStore.getState();
+  const { choose, selectedRequest } = useUiStore.getState();
   const recent = [...requests.recent.values()];
   const request = recent.find((each) => each.request === selectedRequest) ?? recent.at(-1);
   return [
@@ -251,7 +259,7 @@ function analysisItems({ view: { requests, versions } }: PaletteContext): readon
             label: `Show the messages of ${request.op} ${request.key}`,
             words: ['waterfall', 'timeline', 'latency'],
             run: () => {
-              select({ selectedRequest: request.request });
+              selectRequest(request.request);
               showTab('messages');
             },
           },
@@ -260,7 +268,7 @@ function analysisItems({ view: { requests, versions } }: PaletteContext): readon
       label: `Explain which nodes own ${key}`,
       words: ['hash', 'token', 'preference list'],
       run: () => {
-        select({ selectedKey: key });
+        setKey(key);
         choose({ explained: 'key', phoneTab: 'ring' });
       },
     })),

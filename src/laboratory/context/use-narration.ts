@@ -7,30 +7,28 @@ import type { Choices, Subject } from '../playback/playback';
 import { playbackOf } from '../playback/store';
 import type { ViewSource } from '../playback/view-source';
 import { useScreen } from '../screen/use-screen';
-import { formOf, isFormField } from '../state/clients';
 import { useUiStore } from '../state/ui-store';
 import { useViewSource } from './lab-context';
 
 /** A slide's picture has its own subject, whatever the user has chosen on the page. */
 export const SlideSubject = createContext<Subject | undefined>(undefined);
 
-export function currentChoices(): Choices {
+export function currentChoices(step = useScreen.getState().guide?.choice): Choices {
   const ui = useUiStore.getState();
-  const { shows, guide } = useScreen.getState();
-  const { key, drafts } = formOf(ui, ui.client);
+  const { shows } = useScreen.getState();
+  // A key that nobody has chosen is only the form's offer. A step without a key draws none, if its picture can do without.
+  const isOffered = step === undefined ? shows.requests && shows['user-text'] : step.needsKey;
 
   return {
-    key: ui.selectedKey,
+    key: ui.keyCause !== 'default' || isOffered ? ui.selectedKey || undefined : undefined,
     node: ui.selectedNode,
     request: ui.selectedRequest,
     stage: ui.stage,
     keptFigure: ui.keptFigure,
     heldFigure: ui.heldFigures[0],
-    formKey: shows.requests && shows['user-text'] && guide === undefined ? key : undefined,
-    isFormInUse: isFormField(globalThis.document?.activeElement) || drafts.get(key)?.typed === true,
     isSharing: ui.dialog === 'share',
     isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
-    step: guide?.choice,
+    step,
   };
 }
 
@@ -80,6 +78,6 @@ export function useNarration<T>(select: (narration: Narrated) => T): T {
 
   return useSyncExternalStore(subscribe, () => {
     const value = read();
-    return select(subject ? { ...value, subject, caption: value.current, keyCaption: undefined } : value);
+    return select(subject ? { ...value, subject, caption: value.current, aside: undefined } : value);
   });
 }

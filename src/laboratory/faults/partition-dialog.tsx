@@ -14,7 +14,6 @@ import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useCanAct } from '../context/page-context';
 import { useShows } from '../screen/use-screen';
-import { useActiveClientForm } from '../state/clients';
 import { plugOf } from '../state/plugs';
 import { useUiStore } from '../state/ui-store';
 import { useSubject } from '../views/common/use-subject';
@@ -49,9 +48,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const { config } = lab;
   const [chosen, setChosen] = useState(() => proposedSide(lab.trace.latest(), nodes));
 
-  const displayedKey = useSubject().key;
-  const formKey = useActiveClientForm().key;
-  const key = displayedKey ?? formKey;
+  const { key = '' } = useSubject();
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const replicas = useShows('user-text') && key !== '' ? preferenceListOf(config, key, changes) : [];
 

@@ -26,8 +26,8 @@ import { useLab } from '../context/lab-context';
 import { useCanAct, usePage } from '../context/page-context';
 import { toValueInput } from '../format/values';
 import { asOneAction } from '../state/action-history';
-import { selectKeyAndFillForm } from '../state/clients';
 import { runImport, useIsImporting } from '../state/importing';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { FormatField } from './format-field';
 
@@ -287,7 +287,7 @@ function useBulkPut(client: string, onStored: () => void) {
     // A selection after the writes would draw this key under the caption of another.
     const [first] = entries;
     useUiStore.getState().select({ selectedRequest: undefined });
-    if (first !== undefined) selectKeyAndFillForm(first.key);
+    if (first !== undefined) setKey(first.key);
 
     useIsImporting.setState(true);
     try {

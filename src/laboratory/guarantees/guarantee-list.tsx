@@ -8,6 +8,7 @@ import { byLabelledName, fateText } from '#simulator/trace/story/fate-text.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useGuarantees, useLab, useViewSelector, useViewSource } from '../context/lab-context';
 import { clockText } from '../format/numbers';
+import { setKey } from '../state/selected-key';
 import { showTab, useUiStore } from '../state/ui-store';
 
 interface Style {
@@ -77,7 +78,8 @@ const MAX_LOSSES = 20;
 function Losses({ losses, onGo }: { readonly losses: readonly WriteFate[]; readonly onGo: () => void }) {
   const view = useCurrentView()();
   const open = ({ key, version }: WriteFate) => {
-    useUiStore.getState().select({ selectedKey: key, selectedRequest: version.request });
+    setKey(key);
+    useUiStore.getState().select({ selectedRequest: version.request });
     showTab('versions');
     onGo();
   };
@@ -125,8 +127,9 @@ function GuaranteeDetails({ guarantee, onGo }: { readonly guarantee: GuaranteeSt
 function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { readonly onGo: () => void }) {
   const { select, goTo } = useUiStore.getState();
   const seekTo = ({ at, key, node }: (typeof moments)[number]) => {
-    select({ selectedKey: key, selectedNode: node, selectedRequest: undefined });
     goTo({ at });
+    if (key !== undefined) setKey(key);
+    select({ selectedNode: node, selectedRequest: undefined });
     onGo();
   };
   return (

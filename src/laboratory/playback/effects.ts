@@ -202,9 +202,6 @@ export class PlaybackRunner {
       case 'RejectAction':
         this.takeAction(effect.id)?.reject(new LabError('too-many-requests', effect.message));
         break;
-      case 'AwaitGesture':
-        queueMicrotask(() => this.dispatch({ kind: 'GestureEnded' }));
-        break;
       case 'Wake':
         this.wakeAt(effect.atMs);
         break;

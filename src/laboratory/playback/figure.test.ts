@@ -30,7 +30,7 @@ it('follows detection and a fallback, and lets concurrent writes outrank the wal
   const replayed = beats.map((beat) => figureOfCaption(beat, beats));
   expect(replayed.filter((figure, i) => figure !== replayed[i - 1])).toEqual(page.figures);
 
-  page.choose({ formKey: 'another' });
+  page.choose({ key: 'another' });
   await page.pass(5000);
   expect(page.figures.at(-1)).toBe('ring');
 });

@@ -43,12 +43,9 @@ export type Input =
   | { readonly kind: 'SeekCaption' }
   | { readonly kind: 'ShowNextCaption' }
   // Its picture
-  | { readonly kind: 'Choose'; readonly changes: ChoiceChanges }
-  | { readonly kind: 'GestureEnded' };
+  | { readonly kind: 'Choose'; readonly changes: ChoiceChanges };
 
 export type Effect =
-  /** Asks for a `GestureEnded` once the handlers of the current click have run. */
-  | { readonly kind: 'AwaitGesture' }
   /** Its end comes back as `TransportSet`. */
   | { readonly kind: 'SetTransport'; readonly transport: 'playing' | 'paused'; readonly reportsError: boolean }
   | { readonly kind: 'SetSpeed'; readonly speed: Speed }

@@ -1,8 +1,9 @@
 // What the views show for each caption, on a user's playing clock.
 // @module-tag long
-import { assert, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { messagesModel } from '../views/messages/messages-model';
 import { trafficModel } from '../views/traffic/traffic-model';
+import { keyAtPlayhead } from './narrated';
 import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
 
 it('shows each caption of a put before the next step happens', async () => {
@@ -12,7 +13,7 @@ it('shows each caption of a put before the next step happens', async () => {
   for (let i = 0; i < 150; i++) {
     await page.pass(100);
     const moment = page.moment();
-    const said = moment.caption?.kind ?? page.shown().keyCaption;
+    const said = moment.caption?.kind;
     if (said === undefined) continue;
 
     shown.add(`${said} ${page.requests()[0]?.outcome} ${moment.selection.key}`);
@@ -21,61 +22,35 @@ it('shows each caption of a put before the next step happens', async () => {
   expect([...shown]).toEqual(['request-sent running cart:alice', 'write-succeeded ok cart:alice']);
 });
 
-it('keeps the key when the selection is cleared, and gives the caption back when its own key is chosen again', async () => {
+it('sets a caption about another key aside, and gives it back with its own key', async () => {
   const page = await openSimulatedPage();
   const shown = async (choices: Parameters<typeof page.choose>[0]) => {
     page.choose(choices);
     await page.pass(0);
     const { caption, selection } = page.moment();
-    return [selection.key, selection.request, caption?.kind ?? page.shown().keyCaption];
+    return [selection.key, selection.request, caption?.kind, page.shown().aside?.key];
   };
   void page.put('phone', 'pen');
   await page.pass(10_000);
   void page.lab.client('laptop').put('seat', 'free');
   await page.pass(10_000);
 
-  expect(await shown({})).toEqual(['seat', 'r2', 'write-succeeded']);
-  expect(await shown({ key: undefined })).toEqual(['seat', 'r2', 'write-succeeded']);
-  const other = ['cart:alice', 'r1', 'Now showing cart:alice, whose current version is D1.'];
-  expect(await shown({ key: 'cart:alice' })).toEqual(other);
-  expect(await shown({ key: undefined })).toEqual(other);
-  expect(await shown({ key: 'seat' })).toEqual(['seat', 'r2', 'write-succeeded']);
+  expect(await shown({})).toEqual(['cart:alice', 'r1', undefined, 'seat']);
+  expect(await shown({ key: 'seat' })).toEqual(['seat', 'r2', 'write-succeeded', undefined]);
+  expect(await shown({ key: undefined })).toEqual([undefined, undefined, undefined, 'seat']);
 });
 
-it('does not announce the key that is already on display when the first request selects it', async () => {
+it('keeps the key throughout traffic', async () => {
   const page = await openSimulatedPage();
-  page.reopenWith({ key: undefined, formKey: 'cart:alice' });
-  await page.pass(100);
-  expect(page.moment().selection.key).toBe('cart:alice');
-
-  page.choose({ key: 'cart:alice' });
-  await page.pass(0);
-  expect(page.shown().keyCaption).toBeUndefined();
-
-  page.choose({ key: 'seat' });
-  await page.pass(0);
-  expect(page.shown().keyCaption).toBe('Now showing seat, which has no value.');
-});
-
-it('announces a key that is typed into the form of an unused cluster', async () => {
-  const page = await openSimulatedPage();
-  page.reopenWith({ key: undefined });
-  page.choose({ formKey: 'seat' });
-  expect(page.shown().keyCaption).toBe('Now showing seat, which has no value.');
-});
-
-it('keeps one key on display throughout traffic', async () => {
-  const page = await openSimulatedPage();
-  page.reopenWith({ key: undefined });
   void page.lab.partition([['n1', 'n2']]);
   void page.lab.startLoad({ perSecond: 12, keys: 10, durationMs: 20_000 });
 
   const keys = new Set<string | undefined>();
   while (page.lab.now() < 15e6) {
     await page.pass(250);
-    if (page.lab.now() > 2e6) keys.add(page.moment().selection.key);
+    keys.add(page.moment().selection.key);
   }
-  expect([...keys]).toEqual([expect.any(String)]);
+  expect([...keys]).toEqual(['cart:alice']);
 });
 
 it('has a caption about a hint for as long as the hint travels', async () => {
@@ -111,7 +86,7 @@ async function keysDuring(page: SimulatedPage, ms: number) {
   return keys;
 }
 
-it('holds a chosen key through the rest of a put and the repair of another key, until the next request', async () => {
+it('holds a chosen key through the rest of a put and the repair of another key', async () => {
   const page = await openSimulatedPage();
   void page.fault('kill', () => page.lab.kill('n3'));
   void page.put('phone', 'pen');
@@ -124,56 +99,33 @@ it('holds a chosen key through the rest of a put and the repair of another key, 
   expect(page.playback.state.story?.outline.map(({ kind }) => kind)).toContain('hint-delivery-stored');
 
   void page.get('laptop');
-  expect((await keysDuring(page, 5000)).at(-1)).toBe('cart:alice');
+  expect(await keysDuring(page, 5000)).toEqual(['seat']);
+  expect(page.shown().aside?.key).toBe('cart:alice');
 });
 
-it('follows the captions again once the user has moved through the story', async () => {
+it('gives a move the key of its caption, or else the last one before it', async () => {
   const page = await openSimulatedPage();
-  void page.put('phone', 'pen');
-  await page.pass(10_000);
-  page.choose({ key: 'seat' });
-  expect(await keysDuring(page, 100)).toEqual(['seat']);
+  const actions = [
+    () => page.lab.kill('n2'),
+    () => page.lab.client('phone').put('seat', 'free'),
+    () => page.lab.start('n2'),
+    () => page.lab.client('phone').put('lamp', 7),
+    () => page.lab.pauseNode('n2'),
+  ];
+  for (const act of actions) {
+    void act();
+    await page.pass(20_000);
+  }
+  // The live story's last caption has no key, and Next must not take back one that the user has typed.
+  expect(keyAtPlayhead(page.playback.state)).toBeUndefined();
 
-  page.change({ position: { at: page.lab.now() } });
-  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
-  page.change({ position: 'live' });
-  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
-});
-
-it('stays on the key of a form that is in use, whoever sends a request', async () => {
-  const page = await openSimulatedPage();
-  page.choose({ formKey: 'seat', isFormInUse: true });
-  await page.pass(0);
-  void page.lab.client('laptop').put('order', 'pen');
-  expect(await keysDuring(page, 10_000)).toEqual(['seat']);
-});
-
-it('keeps a key that is selected together with a moment, until the next move', async () => {
-  const page = await openSimulatedPage();
-  void page.put('phone', 'pen');
-  await page.pass(10_000);
-  const [sent, succeeded] = page.shown().beats;
-  assert(sent !== undefined && succeeded !== undefined);
-
-  page.choose({ key: 'seat' });
-  page.change({ position: sent });
-  expect(await keysDuring(page, 100)).toEqual(['seat']);
-  page.change({ position: succeeded });
-  expect(await keysDuring(page, 100)).toEqual(['cart:alice']);
-});
-
-it.each(['isExplaining', 'isSharing'])('has the chosen key after a visit to the past with %s', async (reason) => {
-  const page = await openSimulatedPage();
-  void page.put('phone', 'pen');
-  await page.pass(10_000);
-  page.choose({ key: 'seat', [reason]: true });
-  await page.pass(0);
-
-  page.change({ position: { at: page.lab.now() } });
-  expect(await keysDuring(page, 100)).toEqual(['seat']);
-  page.change({ position: 'live' });
-  page.choose({ [reason]: false });
-  expect(await keysDuring(page, 100)).toEqual(['seat']);
+  const faults = page.shown().beats.filter(({ topic }) => topic === 'fault');
+  const keys = faults.map((position) => {
+    page.change({ position });
+    return keyAtPlayhead(page.playback.state);
+  });
+  expect(keys).toEqual(['seat', 'seat', 'lamp']);
+  expect(page.moment().selection.key).toBe('cart:alice');
 });
 
 it('names the replica whose hint a second fallback gets', async () => {
@@ -218,18 +170,6 @@ it('gives Messages a caption about the selected request, until another request i
   void page.get('phone');
   await page.pass(3000);
   expect(shown()).toEqual(['r3', 'r3']);
-});
-
-it('lets a key that is selected with a moment outrank the request that Messages had selected', async () => {
-  const page = await openSimulatedPage();
-  void page.put('phone', 'pen');
-  await page.pass(10_000);
-  page.choose({ request: page.requests()[0]?.request, stage: 'messages' });
-  await page.pass(0);
-
-  page.choose({ key: 'seat' });
-  page.change({ position: { at: page.lab.now() } });
-  expect(await keysDuring(page, 100)).toEqual(['seat']);
 });
 
 it.each(['traffic', 'ring'] as const)(

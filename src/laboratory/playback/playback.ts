@@ -162,10 +162,6 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'> {
   readonly keptFigure?: Mechanism | undefined;
   /** The figure that was open when the pointer or the focus entered it. */
   readonly heldFigure?: Mechanism | undefined;
-  /** The key in the client's form. */
-  readonly formKey?: string | undefined;
-  /** Whether one of its fields has the focus, or its value has been edited since it was last put. */
-  readonly isFormInUse?: boolean;
   readonly isSharing?: boolean;
   /** Why?, the ownership panel or a watched request decides the picture. */
   readonly isExplaining?: boolean;
@@ -179,37 +175,27 @@ export interface ViewTable {
     readonly mechanism?: Beat['topic'];
     readonly pictureOf?: keyof Subject;
   };
-  subjectOfCaption(
-    caption: Beat,
-    captions: readonly Beat[],
-    view: Omit<ViewChange, 'at'> & { readonly isRecorded: boolean },
-  ): Subject;
+  subjectOfCaption(caption: Beat, view: Omit<ViewChange, 'at'> & { readonly isRecorded: boolean }): Subject;
 }
 
 /** How the pictures of a run follow its captions. */
 export interface Following {
   readonly choices: Choices;
-  /** False in an exercise, which returns to its own key after each caption about another. */
-  readonly followsKeys: boolean;
-  readonly isBranch: boolean;
   /** Set for a shared run. At the moment `at`, it shows the selection of its author. */
   readonly shared?: { readonly at?: LabTime | undefined } | undefined;
   readonly recordedView?: ((caption: Beat) => ViewChange | undefined) | undefined;
+  readonly recordedKey?: ((caption: Beat) => string | undefined) | undefined;
 }
 
 /** The user's last choice, stamped with its place in the story. */
 export interface Choice {
-  /** The key that they last selected or typed, and the length of the trace then. */
-  readonly held?: { readonly key: string; readonly index: number } | undefined;
   /** What they put on display during this caption. */
   readonly pinned?: {
     readonly subject: Subject;
     readonly captionId: number | undefined;
     readonly isLive: boolean;
-    /** The key that the caption was shown with, if it names none. */
-    readonly captionKey: string | undefined;
-    /** One click can select a key and then move the playhead. */
-    readonly isInGesture: boolean;
+    /** Whether they have turned to another key. */
+    readonly hasOtherKey: boolean;
   };
   /** In a shared run, a `chosen` view gives way to the `recorded` ones at the next move through history. An `own` one stays. */
   readonly view: 'chosen' | 'recorded' | 'own';

@@ -4,12 +4,13 @@
 import { assertUnreachable } from '#base/assert.ts';
 import { isAutoSpeed } from '#simulator/lab/playback/replay-pace.ts';
 import { hasWorkUnderWay } from '#simulator/trace/facts/request-progress.ts';
+import { isBadNews } from '#simulator/trace/story/step-kinds.ts';
 import { mainEventBefore } from '../state/view-at';
 import * as captions from './caption';
-import { choose, expireChoice, firstChoice } from './choice';
+import { choose, expireChoice } from './choice';
 import * as clocks from './clock';
 import type { Effect, Input } from './messages';
-import { displacingKey } from './narrated';
+import { isAboutOtherKey } from './narrated';
 import * as paces from './pace';
 import { followPicture, MAX_PICTURE_WAIT_MS } from './picture-wait';
 import {
@@ -26,7 +27,7 @@ import {
 } from './playback';
 import * as queues from './queue';
 
-const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Choose', 'GestureEnded'];
+const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Choose'];
 
 export function step(state: Playback, input: Input, now: Now): { state: Playback; effects: readonly Effect[] } {
   if (input.kind === 'EventsArrived') {
@@ -142,12 +143,7 @@ class Transition {
         this.showNextCaption();
         break;
       case 'Choose':
-        state.choice = choose(state, input.changes, now);
-        this.effects.push({ kind: 'AwaitGesture' });
-        break;
-      case 'GestureEnded':
-        if (state.choice.pinned?.isInGesture)
-          state.choice = { ...state.choice, pinned: { ...state.choice.pinned, isInGesture: false } };
+        state.choice = choose(state, input.changes);
         break;
       default:
         assertUnreachable(input);
@@ -201,11 +197,8 @@ class Transition {
     state.pace = { ...state.pace, follow: NOT_FOLLOWING };
     if (state.clock.advancesTo === 'next-action') state.clock = { ...state.clock, advancesTo: undefined };
 
-    if (this.isPaced && clocks.isRunning(state.clock)) {
-      // Bad news that the user's key has displaced does not come back when it is overtaken.
-      if (state.choice.held !== undefined && state.choice.pinned === undefined) state.choice = choose(state, {}, now);
-      state.caption = captions.overtake(state.caption, now);
-    } else if (!state.caption.isSeeking) state.caption = captions.skipToEnd(now);
+    if (this.isPaced && clocks.isRunning(state.clock)) state.caption = captions.overtake(state.caption, now);
+    else if (!state.caption.isSeeking) state.caption = captions.skipToEnd(now);
     this.effects.push({ kind: 'StartAction', id });
   }
 
@@ -308,12 +301,12 @@ class Transition {
     const following = now.story?.following;
     if (following === undefined) return;
 
-    if (before.story?.following === undefined) state.choice = firstChoice(following, state.choice.view, now);
     state.choice = expireChoice(state, before);
 
-    // The clock does not wait for a caption that the user's key has displaced.
-    const isAwaited = now.page.position === 'live' && state.caption.readAtMs > now.ms;
-    if (isAwaited && !state.choice.pinned?.isInGesture && displacingKey(state, following.choices) !== undefined) {
+    // The clock does not wait for a caption about another key, unless it is bad news.
+    const { current, readAtMs } = state.caption;
+    const isAwaited = now.page.position === 'live' && readAtMs > now.ms && current !== undefined;
+    if (isAwaited && !isBadNews(current) && isAboutOtherKey(state, following.choices)) {
       state.caption = { ...state.caption, readAtMs: now.ms };
       this.effects.push({ kind: 'Wake', atMs: now.ms });
     }

@@ -1,14 +1,16 @@
 // Link that opens the Messages view at a request.
+
 import type { RequestId } from '#base/ids.ts';
 import { Button } from '../components/button';
 import { useShows } from '../screen/use-screen';
-import { showTab, useUiStore } from '../state/ui-store';
+import { selectRequest } from '../state/select-request';
+import { showTab } from '../state/ui-store';
 
 export function MessagesButton({ request }: { readonly request: RequestId }) {
   if (!useShows('request-links')) return null;
 
   const show = () => {
-    useUiStore.getState().select({ selectedRequest: request, selectedMessage: undefined });
+    selectRequest(request, { selectedMessage: undefined });
     showTab('messages');
   };
   return (

@@ -52,7 +52,7 @@ export interface MergeTool {
 }
 
 export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; readonly onClose: () => void }) {
-  const keyName = useUiStore((ui) => ui.selectedKey) ?? '';
+  const keyName = useUiStore((ui) => ui.selectedKey);
   const name = useUiStore((ui) => ui.client);
   const lab = useLab();
   const actions = useActions();

@@ -8,7 +8,7 @@ import { buildThumbnail } from '#simulator/lab/runs/run-thumbnail.ts';
 import { type AutosaveRecord, autosaveRun } from '#simulator/lab/runs/saved-runs.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { setUnsaved } from '../browser/unsaved-work';
-import { viewsOf } from '../sharing/view-log';
+import { keysOf, viewsOf } from '../sharing/view-log';
 import { requestPersistence } from '../state/persistent-storage';
 import {
   changeRun,
@@ -16,6 +16,7 @@ import {
   hasUnsavedCommands,
   isRecordMissing,
   labOf,
+  lastKeyOf,
   NOTHING_SAFE,
   type OpenRun,
   unsavedReason,
@@ -33,16 +34,19 @@ export function snapshotRun({ source, name, lab, rest }: OpenRun): Run {
   const commands = [...lab.commandLog()];
   const until = labTime(Math.max(lab.now(), addTime(commands.at(-1)?.at ?? labTime(0), 1)));
   const views = viewsOf(lab);
-  const shown = views.length > 1 ? { ...source.shown, views } : source.shown;
+  const keys = keysOf(lab);
+  const recorded = { ...(views.length > 1 && { views }), ...(keys && { keys }) };
+  const shown = views.length > 1 || keys !== undefined ? { ...source.shown, ...recorded } : source.shown;
   return { ...source, name, shown, commands, until, trace: undefined };
 }
 
-/** Returns a snapshot that opens where the work stopped: at its end, in its last view, on the key of its last request. */
+/** Returns a snapshot that opens where the work stopped: at its end, in its last view, on its last key. */
 export function resumableRun(open: OpenRun): Run {
   const run = snapshotRun(open);
-  const key = run.commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])).at(-1);
+  const { views, keys } = run.shown ?? {};
+  const key = keys?.at(-1)?.key ?? lastKeyOf(run);
   const { stage, figure } = viewsOf(open.lab).at(-1) ?? {};
-  return { ...run, shown: { key, stage, figure, views: run.shown?.views } };
+  return { ...run, shown: { key, stage, figure, views, keys } };
 }
 
 export const hasOwnCommands = (run: OpenRun): boolean => run.record !== undefined || hasUnsavedCommands(run);

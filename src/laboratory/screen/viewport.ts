@@ -29,7 +29,7 @@ export function readViewport(): Viewport {
   const ui = useUiStore.getState();
   const runs = useRuns.getState();
   const breakpoints = ui.projector ? PROJECTOR_BREAKPOINTS : DEFAULT_BREAKPOINTS;
-  const selection = ui.selectedKey ?? ui.selectedNode ?? ui.selectedMessage ?? ui.explained;
+  const selection = ui.selectedNode ?? ui.selectedMessage ?? ui.explained;
 
   return {
     size: sizeOf(breakpoints),

@@ -69,8 +69,8 @@ const STARTS = [
 ] as const;
 
 /** The key and the view stay selected. A selected node or request would distract from the story. */
-function fromBeginning({ shown: { key, stage, figure } = {}, ...run }: Run): Run {
-  return { ...run, shown: { key, stage, figure, tab: 'story', fromStart: true } };
+function fromBeginning({ shown: { key, keys, stage, figure } = {}, ...run }: Run): Run {
+  return { ...run, shown: { key, keys, stage, figure, tab: 'story', fromStart: true } };
 }
 
 const AS_SHOWN = 'as shown';
@@ -164,6 +164,11 @@ function SharedRunDialog({
           <Labelled label="Shows">
             <Select value={viewChoice} options={VIEW_CHOICES} onChange={setViewChoice} />
           </Labelled>
+          {viewChoice === AS_SHOWN && !isGuided && (
+            <p className="-mt-2 text-xs text-ink-2 sm:col-span-2">
+              Views are recorded only while the run plays. A brief visit during a pause is left out.
+            </p>
+          )}
         </div>
         {format === 'embed' ? (
           <EmbedForm contents={embedContents(named)} />
@@ -197,7 +202,7 @@ function SharedRunDialog({
 function PictureButtons() {
   const at = useViewSelector((shown) => shown.at);
   const stage = useUiStore((ui) => ui.stage);
-  const key = useUiStore((ui) => (ui.stage === 'versions' ? ui.selectedKey : undefined));
+  const key = useUiStore((ui) => (ui.stage === 'versions' ? ui.selectedKey || undefined : undefined));
   const caption = useNarration(({ current }) => current?.text);
   const [isDrawn] = useState(() => document.querySelector(`[data-diagram="${stage}"]`) !== null);
   if (!isDrawn) return <p className="text-ink-2">To save a picture, first open a view that shows one.</p>;

@@ -4,10 +4,9 @@ import { parseMechanism, parseStage } from '#base/view-names.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { presentRecording } from '../playback/rerun-playback';
 import { holdClock } from '../playback/store';
-import { withKey } from '../state/client-form';
-import { changeForm } from '../state/clients';
 import { type OpenRunOptions, openRun } from '../state/open-run';
 import { labOf, useRuns } from '../state/runs';
+import { setKey } from '../state/selected-key';
 import { parseSideTab, type UiState, useUiStore } from '../state/ui-store';
 
 /** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
@@ -26,14 +25,14 @@ export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Pro
   const isOpen = await openRun(run, opening).finally(unsubscribe).finally(release);
   if (!isOpen) return false;
 
-  const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
+  const { viewPosition, goTo, select, choose } = useUiStore.getState();
   const lab = labOf(useRuns.getState().shown);
   if (viewPosition !== 'live' && index !== undefined && lab !== undefined) {
     const inTrace = lab.trace.sessionStart + index; // a run counts from the start of its last session
     if (lab.trace.eventAt(inTrace - 1)?.at === viewPosition.at) goTo({ at: viewPosition.at, index: inTrace });
   }
-  select({ selectedKey: key, selectedNode: node, selectedRequest: request });
-  if (key !== undefined) changeForm(client, (form) => withKey(form, key));
+  if (key !== undefined) setKey(key);
+  select({ selectedNode: node, selectedRequest: request });
   const sideTab = parseSideTab(tab);
   choose({
     stage: chosenStage ?? parseStage(stage) ?? 'ring',

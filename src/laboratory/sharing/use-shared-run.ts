@@ -10,8 +10,9 @@ import { buildThumbnail, type ThumbnailData } from '#simulator/lab/runs/run-thum
 import type { ClusterView, RequestRecord } from '#simulator/trace/views/views.ts';
 import { useLab } from '../context/lab-context';
 import { capturePageRun } from '../playback/capture';
+import { useScreen } from '../screen/use-screen';
 import { captureViewState } from '../state/ui-store';
-import { viewsOf } from './view-log';
+import { keysOf, viewsOf } from './view-log';
 
 export interface CapturedRun {
   readonly run: Run;
@@ -34,7 +35,8 @@ export function useSharedRun() {
     async (prepare?: typeof runUntilAnswered) => {
       try {
         await prepare?.(lab);
-        const shown = captureViewState(lab.trace);
+        const isGuided = useScreen.getState().guide !== undefined; // a lesson's steps are no part of its run
+        const shown = { ...captureViewState(lab.trace), ...(!isGuided && { keys: keysOf(lab) }) };
         const run = await capturePageRun(lab, undefined, shown);
         const unanswered = unansweredIn(lab.trace.copyAtIndex(lab.trace.indexAfter(run.until ?? lab.now())));
         setShared({ is: 'ready', run, views: viewsOf(lab), sketch: buildThumbnail(lab, shown.at), unanswered });

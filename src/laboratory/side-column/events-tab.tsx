@@ -1,4 +1,5 @@
 // The event log, newest last. Clicking an event seeks to it and selects its node.
+
 import { ToggleGroup } from 'radix-ui';
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import { nodeId } from '#base/ids.ts';
@@ -9,6 +10,8 @@ import { describeEvent } from '#simulator/trace/text/describe-event.ts';
 import { NodeName } from '../components/node-name';
 import { useLab, useView } from '../context/lab-context';
 import { clockText } from '../format/numbers';
+import { moveTo } from '../playback/key-moves';
+import { selectRequest } from '../state/select-request';
 import { useUiStore } from '../state/ui-store';
 import { traceIndexOf } from '../state/view-at';
 
@@ -18,7 +21,7 @@ export function EventsTab() {
   const hidden = useUiStore((ui) => ui.hiddenEvents);
   const position = useUiStore((ui) => ui.viewPosition);
   const selected = useUiStore((ui) => ui.selectedEventIndex);
-  const { choose, select, goTo } = useUiStore.getState();
+  const { choose, select } = useUiStore.getState();
   const list = useRef<HTMLOListElement>(null);
   const isAtBottom = useRef(true);
   const end = traceIndexOf(lab, position);
@@ -67,12 +70,10 @@ export function EventsTab() {
               event={event}
               selected={selected === index}
               onSelect={() => {
-                select({
-                  selectedEventIndex: index,
-                  ...(event.node === LAB ? {} : { selectedNode: nodeId(event.node) }),
-                  ...('request' in event && event.request !== undefined ? { selectedRequest: event.request } : {}),
-                });
-                goTo({ at: event.at, index: index + 1 });
+                const node = event.node === LAB ? {} : { selectedNode: nodeId(event.node) };
+                moveTo(lab, { at: event.at, index: index + 1 });
+                if ('request' in event && event.request !== undefined) selectRequest(event.request);
+                select({ selectedEventIndex: index, ...node });
               }}
             />
           ))}

@@ -10,6 +10,8 @@ import { useActions, useView } from '../context/lab-context';
 import { useCanAct } from '../context/page-context';
 import { clockText, durationText } from '../format/numbers';
 import { MessagesButton } from '../request-details/messages-button';
+import { selectRequest } from '../state/select-request';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { DetailCard, WrappedText } from './detail-card';
 
@@ -41,10 +43,10 @@ export function MessageCard() {
           <span className="font-mono">{`${clockText(message.due)} (${durationText((message.due - message.sentAt) / 1000)})`}</span>
         ),
         state: <WrappedText text={`${deliveryStatusText(message)}${message.copy ? ' · a duplicate' : ''}`} />,
-        key: key && <SelectButton text={key} onClick={() => select({ selectedKey: key })} />,
+        key: key && <SelectButton text={key} onClick={() => setKey(key)} />,
         request: request && (
           <>
-            <SelectButton text={request} onClick={() => select({ selectedRequest: request })} /> ·{' '}
+            <SelectButton text={request} onClick={() => selectRequest(request)} /> ·{' '}
             <MessagesButton request={request} />
           </>
         ),

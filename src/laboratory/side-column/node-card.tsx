@@ -19,6 +19,7 @@ import {
   rebuildingText,
   ringRole,
 } from '../selectors/node-conditions';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { WholeValues } from '../views/network/cards/card-chips';
 import { nodeStatus } from '../views/network/scene/node-status';
@@ -114,13 +115,12 @@ function HintList({ node }: { readonly node: NodeId }) {
 function HintLine({ hint }: { readonly hint: HintView }) {
   const lab = useLab();
   const { at } = useView();
-  const select = useUiStore((ui) => ui.select);
   const { age, expiresIn } = hintAge(hint, at, lab.config);
   return (
     <li>
       <button
         type="button"
-        onClick={() => select({ selectedKey: hint.key })}
+        onClick={() => setKey(hint.key)}
         className="grid w-full grid-cols-[auto_minmax(0,1fr)_auto] gap-x-2 rounded-md py-px text-left hover:bg-raised"
       >
         <span>

@@ -6,11 +6,13 @@ import { type Beat, keyNamedBy } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { currentNodes } from '../context/nodes';
 import { figureNeededBy, figureOfCaption } from '../playback/figure';
+import { keyOfCaption } from '../playback/narrated';
 import type { Subject } from '../playback/playback';
 import { subjectIn } from '../playback/subject';
 import { storageNode } from '../selectors/subject';
 import type { UiState } from '../state/ui-store';
 import { Narrator } from '../story/narrator';
+import { recordedKey } from '../story/recorded-views';
 import type { CompactionLoader } from '../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../views/view-table';
 import { defaultSlides } from './default-slides';
@@ -39,7 +41,7 @@ export interface PlannedPage {
 export async function planDeck(
   run: Run,
   lab: ObservableLab,
-  { selectedKey, selectedNode, showsEveryStep, showsDetails }: Partial<UiState>,
+  { selectedKey, narratedKey, selectedNode, showsEveryStep, showsDetails }: Partial<UiState>,
   compactions?: CompactionLoader,
 ): Promise<Deck> {
   const { views, stage: fixed = 'ring' } = run.shown ?? {};
@@ -50,7 +52,7 @@ export async function planDeck(
 
   const recording = views && { views, until };
   const narrator = new Narrator(lab.trace, { compactions, followsRequests: true, isComplete: true, drawnUntil: until });
-  const choice = { key: selectedKey, open: { stage: fixed, node }, recording, showsEveryStep, showsDetails };
+  const choice = { key: narratedKey, open: { stage: fixed, node }, recording, showsEveryStep, showsDetails };
   const captions = () => narrator.narrate(choice).beats;
   if (captions().some(({ isLoading }) => isLoading)) await compactions?.loaded;
   const beats = captions().filter(({ at }) => at <= until);
@@ -74,8 +76,11 @@ export async function planDeck(
 
     const { beat: caption } = slide;
     const keyed = printed.some(keyNamedBy) ? printed : beats;
-    const named = subjectOfCaption(caption, keyed, { ...viewOfSlide(slide), isRecorded: true });
-    const subject = { ...named, ...subjectIn(lab.trace.copyAtIndex(caption.index), { key: named.key, caption }) };
+    // A slide has no link to another key, so its picture has the key that its text names.
+    const key =
+      keyNamedBy(caption) ?? recordedKey(run, caption, lab.trace) ?? keyOfCaption(caption, keyed) ?? run.shown?.key;
+    const named = subjectOfCaption(caption, { ...viewOfSlide(slide), isRecorded: true });
+    const subject = { ...named, ...subjectIn(lab.trace.copyAtIndex(caption.index), { key, caption }) };
 
     const needed = slide.kind === 'caption' ? figureNeededBy(caption) : undefined;
     const kept = parseMechanism((narrator.recordedView(recording, caption) ?? run.shown)?.figure);

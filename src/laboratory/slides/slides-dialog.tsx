@@ -2,20 +2,20 @@
 
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import type { RequestId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import type { Stage } from '#base/view-names.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
+import { showBeat } from '../actions/playback-actions';
 import { showError } from '../browser/toast';
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { Checkbox } from '../components/fields';
-import { useActions, useLab } from '../context/lab-context';
+import { useLab } from '../context/lab-context';
 import { SlideSubject } from '../context/use-narration';
 import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from '../image-export/element-to-svg';
 import { OnSlide } from '../screen/use-screen';
-import { useUiStore } from '../state/ui-store';
+import { type Selection, useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
 import { NetworkDiagram } from '../views/network-diagram';
 import { Overview } from '../views/overview';
@@ -186,8 +186,8 @@ async function waitUntilDrawn(canvas: RefObject<HTMLElement | null>): Promise<vo
   }
 }
 
-function show(stage: Stage, selectedRequest?: RequestId): void {
-  withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest }));
+function show(stage: Stage, { selectedRequest, selectedNode }: Partial<Selection> = {}): void {
+  withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest, selectedNode }));
 }
 
 /** Browsers name the PDF after the page's title. */
@@ -203,7 +203,7 @@ function printAs(name: string): void {
 
 /** `print` moves the playhead to each slide in turn, exports the picture in `canvas`, and opens the print dialog. */
 function usePrinting(name: string) {
-  const { backToNow, goToBeat } = useActions();
+  const lab = useLab();
   const canvas = useRef<HTMLDivElement>(null);
   const [drawing, setDrawing] = useState<PlannedPage>();
   const [drawn, setDrawn] = useState<readonly (PlannedPage & { readonly url: string | undefined })[]>([]);
@@ -213,7 +213,7 @@ function usePrinting(name: string) {
 
   /** Resolves to the picture's object URL, or to undefined if the dialog has been closed. */
   const drawPicture = async (page: PlannedPage, beat: Beat): Promise<string | undefined> => {
-    goToBeat(beat);
+    showBeat(lab, beat);
     // The page behind the dialog stays on the Overview.
     show('ring');
     flushSync(() => setDrawing(page));
@@ -242,17 +242,16 @@ function usePrinting(name: string) {
   };
 
   const print = async (pages: readonly PlannedPage[]) => {
-    const { viewPosition, goTo, stage, selectedRequest } = useUiStore.getState();
+    const { viewPosition, goTo, stage, selectedRequest, selectedNode } = useUiStore.getState();
     setDrawn([]);
     setDrawing(pages[0]);
     const isComplete = await draw(pages).catch(showError);
 
     flushSync(() => {
       setDrawing(undefined);
-      show(stage, selectedRequest); // this changes the page's title
+      show(stage, { selectedRequest, selectedNode }); // this changes the page's title
     });
-    if (viewPosition === 'live') backToNow();
-    else goTo(viewPosition);
+    goTo(viewPosition);
     if (isComplete) printAs(name);
   };
 

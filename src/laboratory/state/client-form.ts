@@ -28,8 +28,8 @@ export interface Draft extends ValueInput {
   readonly typed: boolean;
 }
 
+/** The key is not here, because all clients share the run's. */
 export interface ClientForm {
-  readonly key: string;
   /** By key, the most recent last. */
   readonly drafts: ReadonlyMap<string, Draft>;
   /** The key for which the user typed a value before they began to edit the key. */
@@ -49,7 +49,6 @@ export interface ClientForm {
 }
 
 export const DEFAULT_FORM: ClientForm = {
-  key: 'cart:alice',
   drafts: new Map(),
   via: undefined,
   blind: false,
@@ -67,15 +66,6 @@ const MAX_EARLIER_RESPONSES = 50;
 /** Returns an error message for an invalid client name, otherwise undefined. */
 export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
-/** For a key that was chosen elsewhere than in the form's key field. */
-export const withKey = (form: ClientForm, key: string): ClientForm => ({ ...form, key, retypedKey: undefined });
-
-export const withTypedKey = (form: ClientForm, key: string): ClientForm => ({
-  ...form,
-  key,
-  retypedKey: form.drafts.get(form.key)?.typed ? form.key : form.retypedKey,
-});
-
 export function withDraft(form: ClientForm, key: string, draft: Draft | undefined): ClientForm {
   const drafts = new Map(form.drafts);
   drafts.delete(key);
@@ -84,9 +74,9 @@ export function withDraft(form: ClientForm, key: string, draft: Draft | undefine
   return { ...form, drafts };
 }
 
-/** Puts a value into the box, until the client's next response for the form's key. */
-export const withValue = (form: ClientForm, value: PlainValue): ClientForm =>
-  withDraft(form, form.key, { ...inputOf(value), typed: false });
+/** Puts a value into the box, until the client's next response for the key. */
+export const withValue = (form: ClientForm, key: string, value: PlainValue): ClientForm =>
+  withDraft(form, key, { ...inputOf(value), typed: false });
 
 /** The box keeps a value that is on its way, and one whose put has failed. It also keeps another that the user typed. */
 export function withSentValue(before: ClientForm, key: string, value: PlainValue): ClientForm {

@@ -3,15 +3,9 @@
 import { omitUndefined } from '#base/collections.ts';
 import { quorumField } from '#simulator/lab/settings/quorum-queries.ts';
 import type { Operation } from '#simulator/trace/events/event.ts';
-import {
-  type ClientForm,
-  DEFAULT_FORM,
-  MAX_CLIENTS,
-  validateClientName,
-  withKey,
-  withoutResponses,
-} from './client-form';
-import { makeChoice, type UiState, useUiStore } from './ui-store';
+import { type ClientForm, DEFAULT_FORM, MAX_CLIENTS, validateClientName, withoutResponses } from './client-form';
+import { setKey } from './selected-key';
+import { type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
 export const KEY_INPUT_ID = 'client-key';
@@ -36,9 +30,7 @@ export function formOptions(client: string | undefined, op: Operation) {
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
   const ui = useUiStore.getState();
-  const form = change(formOf(ui, client));
-  if (client === ui.client && form.key !== formOf(ui, client).key) makeChoice({ formKey: form.key });
-  ui.choose({ forms: new Map(ui.forms).set(client, form) });
+  ui.choose({ forms: new Map(ui.forms).set(client, change(formOf(ui, client))) });
 }
 
 /** Called when switching clusters, because the old cluster's responses do not apply to the new one. */
@@ -47,24 +39,14 @@ export function clearLastResponses(): void {
   choose({ forms: new Map([...forms].map(([name, form]) => [name, withoutResponses(form)])) });
 }
 
-/** Selects a key and copies it into the active form. */
-export function selectKeyAndFillForm(key: string): void {
-  const { client, select } = useUiStore.getState();
-  select({ selectedKey: key });
-  changeForm(client, (form) => withKey(form, key));
-}
-
-/** Makes a client active. The key stays, and an untouched form also inherits the previous client's R and W. */
+/** Makes a client active. An untouched form inherits the previous client's R and W. */
 export function activateClient(name: string): void {
   const { client, forms, choose } = useUiStore.getState();
-  const {
-    key,
-    quorum: { r, w },
-  } = formOf(useUiStore.getState(), client);
+  const { r, w } = formOf(useUiStore.getState(), client).quorum;
   if (name === client) return;
 
   const form = forms.get(name) ?? { ...DEFAULT_FORM, quorum: omitUndefined({ r, w }) };
-  choose({ client: name, forms: new Map(forms).set(name, withKey(form, key)) });
+  choose({ client: name, forms: new Map(forms).set(name, form) });
 }
 
 /** Activates a client, which a program or a link may have named. Returns false if the form cannot take it. */
@@ -78,12 +60,11 @@ export function adoptClient(name: string): boolean {
   return true;
 }
 
-/** Switches to the client that received the siblings, because its causal context covers them all. */
-export function openResolveDialog(response: { key: string; client: string | undefined }): void {
-  const { clients, client, select, choose } = useUiStore.getState();
+/** Switches to the client that received the siblings, if it is given, because its causal context covers them all. */
+export function openResolveDialog(response: { key: string; client?: string | undefined }): void {
+  const { clients, client, choose } = useUiStore.getState();
   const reader = clients.find((name) => name === response.client) ?? client;
-  select({ selectedKey: response.key });
-  changeForm(reader, (form) => withKey(form, response.key));
+  setKey(response.key);
   choose({ dialog: 'resolve', client: reader });
 }
 

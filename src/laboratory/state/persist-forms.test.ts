@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
 import { persistForms } from './persist-forms';
 import { setRequestLevel } from './request-quorum';
-import { useUiStore } from './ui-store';
+import { DEFAULT_KEY, useUiStore } from './ui-store';
 import { useWorkload } from './workload';
 
 vi.mock('#simulator/lab/browser-session/page-hidden.ts');
@@ -12,15 +12,19 @@ it.each([true, false])(
   'opens the value of an earlier release’s form, typed: %s, and saves it with its key',
   (typed) => {
     const value = { text: 'de ad', type: 'bytes', typed };
-    const forms = { phone: { key: 'blob', value, via: 'n2', blind: true } };
+    const forms = {
+      laptop: { key: 'other', via: 'n1', blind: false },
+      phone: { key: 'blob', value, via: 'n2', blind: true },
+    };
     const stored = new Map([['ringside.fields', JSON.stringify({ client: 'phone', forms })]]);
     vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
 
     for (let reload = 0; reload < 2; reload++) {
-      useUiStore.setState({ forms: new Map() });
+      useUiStore.setState({ ...DEFAULT_KEY, forms: new Map() });
       persistForms();
       const drafts = new Map([['blob', value]]);
-      expect(useUiStore.getState().forms.get('phone')).toMatchObject({ key: 'blob', drafts, via: 'n2', blind: true });
+      expect(useUiStore.getState().selectedKey).toBe('blob');
+      expect(useUiStore.getState().forms.get('phone')).toMatchObject({ drafts, via: 'n2', blind: true });
       vi.mocked(onPageHidden).mock.lastCall?.[0]();
     }
   },

@@ -83,6 +83,16 @@ export function plugClient(lab: ObservableLab, client: string, via: string): voi
   changeForm(client, (form) => ({ ...form, via, repluggedAfter }));
 }
 
+/** A node that is added later can get the name of one that an Undo has taken away, but must not get its clients. */
+export function unplugFromMissingNodes(lab: ObservableLab): void {
+  const view = lab.trace.latest();
+  const places = ['auto', ...regionsOf(view).map(viaRegion)];
+
+  for (const [client, { via }] of useUiStore.getState().forms)
+    if (via !== undefined && !places.includes(via) && !view.nodes.has(nodeId(via)))
+      changeForm(client, (form) => ({ ...form, via: undefined }));
+}
+
 export function regionOfClient(ui: UiState, client: string, view: ClusterView): string | undefined {
   const plug = plugOf(ui, client, view);
   if (plug.kind === 'auto') return undefined;

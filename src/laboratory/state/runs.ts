@@ -9,9 +9,11 @@ import type { PageRun } from '#simulator/lab/browser-session/page-run.ts';
 import { commandText } from '#simulator/lab/runs/command-text.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { AutosaveRecord } from '#simulator/lab/runs/saved-runs.ts';
+import { firstKeyOfLoad } from '#simulator/trace/views/load-views.ts';
 import { currentHash } from '../browser/address';
 import { clearLastResponses } from './clients';
-import { type UiState, useUiStore, type ViewPosition } from './ui-store';
+import { setKey } from './selected-key';
+import { DEFAULT_KEY, type KeyState, type UiState, useUiStore, type ViewPosition } from './ui-store';
 
 /** Run id of the main cluster. */
 export const MAIN_RUN = 'own';
@@ -202,7 +204,8 @@ function partPlayedBy(lab: ObservableLab, run: Run): Run {
   if (until === undefined) return run;
 
   const views = run.shown?.views?.filter(({ at }, i) => i === 0 || at < until);
-  const shown = run.shown && { ...run.shown, views };
+  const keys = run.shown?.keys?.filter(({ at }) => at < until);
+  const shown = run.shown && { ...run.shown, views, keys };
   return { ...run, commands: run.commands.slice(0, count), until, trace: undefined, shown };
 }
 
@@ -326,10 +329,10 @@ export function rootRunId(id: string): string {
   return parent === undefined ? id : rootRunId(parent);
 }
 
-/** Returns the main cluster's client forms, whichever run is displayed. */
-export function mainRunForms(): UiState['forms'] {
-  if (rootRunId(useRuns.getState().shown) === MAIN_RUN) return useUiStore.getState().forms;
-  return (savedStates.get(MAIN_RUN) ?? INITIAL_STATE).forms;
+/** Returns the main cluster's key and client forms, whichever run is displayed. */
+export function mainRunState(): Pick<UiState, 'selectedKey' | 'forms'> {
+  if (rootRunId(useRuns.getState().shown) === MAIN_RUN) return useUiStore.getState();
+  return savedStates.get(MAIN_RUN) ?? INITIAL_STATE;
 }
 
 export function switchToRun(id: string, viewPosition: ViewPosition): void {
@@ -340,21 +343,40 @@ export function switchToRun(id: string, viewPosition: ViewPosition): void {
   const to = rootRunId(id);
   exposeDisplayedRun(id === MAIN_RUN ? undefined : labOf(id));
   useRuns.setState({ shown: id });
+  const isFirstVisit = from !== to && !savedStates.has(to);
   if (from !== to) swapRunUiState(from, to);
   useUiStore
     .getState()
     .select({ selectedMessage: undefined, selectedRequest: undefined, selectedEventIndex: undefined });
   useUiStore.setState({ viewPosition, dialog: undefined });
   clearLastResponses();
+
+  const source = isFirstVisit ? shownRun(useRuns.getState())?.source : undefined;
+  const key = source && lastKeyOf(source, viewPosition === 'live' ? undefined : viewPosition.at);
+  if (key !== undefined) setKey(key, 'move');
+}
+
+/** Returns the key of the run's last request up to a time, or else of its first one, or else its traffic's first key. */
+export function lastKeyOf(
+  { commands, sessions = [] }: Pick<Run, 'commands' | 'sessions'>,
+  until = Number.POSITIVE_INFINITY,
+): string | undefined {
+  const all = [...sessions.flatMap((session) => session.commands), ...commands];
+  const requests = all.flatMap(({ at, command }) => (command.kind === 'Request' ? { at, ...command.request } : []));
+  const request = requests.findLast(({ at }) => at <= until) ?? requests[0];
+  if (request !== undefined) return request.key;
+
+  const [load] = all.flatMap(({ command }) => (command.kind === 'Load' ? command.plan : []));
+  return load && firstKeyOfLoad(load);
 }
 
 type RunUiState = Pick<
   UiState,
-  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'keptFigure' | 'phoneTab' | 'forms' | 'sideTab'
+  keyof KeyState | 'selectedNode' | 'explained' | 'stage' | 'keptFigure' | 'phoneTab' | 'forms' | 'sideTab'
 >;
 
 const INITIAL_STATE: Omit<RunUiState, 'sideTab'> = {
-  selectedKey: undefined,
+  ...DEFAULT_KEY,
   selectedNode: undefined,
   explained: undefined,
   stage: 'ring',
@@ -368,8 +390,10 @@ const savedStates = new Map<string, RunUiState>();
 
 /** Saves the UI state of run `from` and restores that of `to`. A new run inherits the main run's side tab. */
 function swapRunUiState(from: string, to: string): void {
-  const { selectedKey, selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab } = useUiStore.getState();
-  savedStates.set(from, { selectedKey, selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab });
+  const { selectedKey, keyCause, narratedKey, ...ui } = useUiStore.getState();
+  const { selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab } = ui;
+  const key = { selectedKey, keyCause, narratedKey };
+  savedStates.set(from, { ...key, selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab });
   const initial = { ...INITIAL_STATE, sideTab: savedStates.get(MAIN_RUN)?.sideTab ?? sideTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }

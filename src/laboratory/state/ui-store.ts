@@ -39,8 +39,24 @@ export type ViewPosition =
   | 'live'
   | { readonly at: LabTime; readonly index?: number; readonly playing?: true; readonly stretch?: PlaybackSegment };
 
+/**
+ * What last set the key. A `choice` is a click, an Undo, a lesson's step or a run's opening. A `move` follows the
+ * playhead, a program or the traffic, and never changes the captions. Nobody has chosen a `default` key.
+ */
+export type KeyCause = 'typing' | 'choice' | 'move' | 'default';
+
+/** The displayed run's key. Only `setKey` changes it. */
+export interface KeyState {
+  /** Empty while the form's key box is. */
+  readonly selectedKey: string;
+  readonly keyCause: KeyCause;
+  /** The key whose requests and repairs get captions even in a burst. */
+  readonly narratedKey: string | undefined;
+}
+
+export const DEFAULT_KEY: KeyState = { selectedKey: 'cart:alice', keyCause: 'default', narratedKey: undefined };
+
 export interface Selection {
-  readonly selectedKey: string | undefined;
   readonly selectedNode: NodeId | undefined;
   readonly selectedMessage: MessageId | undefined;
   readonly selectedRequest: RequestId | undefined;
@@ -98,7 +114,7 @@ const preferencesSchema = z.object({
 
 type Preferences = Readonly<z.output<typeof preferencesSchema>>;
 
-export interface UiState extends Selection, ViewChoices, Preferences {
+export interface UiState extends KeyState, Selection, ViewChoices, Preferences {
   readonly viewPosition: ViewPosition;
   /** The view that the user has chosen. A shared run can show another: see `shownView`. */
   readonly stage: Stage;
@@ -134,8 +150,10 @@ export interface UiState extends Selection, ViewChoices, Preferences {
   select(selection: Partial<Selection>): void;
   clearSelection(): void;
   goTo(position: ViewPosition): void;
-  choose(choice: Partial<Omit<UiState, keyof Selection | 'select' | 'clearSelection' | 'goTo' | 'choose'>>): void;
+  choose(choice: Partial<Omit<UiState, keyof (KeyState & Selection) | Method>>): void;
 }
+
+type Method = 'select' | 'clearSelection' | 'goTo' | 'choose';
 
 const STORAGE_KEY = 'ringside.choices';
 
@@ -161,7 +179,6 @@ const DEFAULTS: Preferences = {
 };
 
 const NOTHING_SELECTED: Selection = {
-  selectedKey: undefined,
   selectedNode: undefined,
   selectedMessage: undefined,
   selectedRequest: undefined,
@@ -172,8 +189,7 @@ const loadPreferences = () => omitUndefined(readStored(STORAGE_KEY, storedSchema
 
 const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
 
-/** `formKey` is a key that the user types in the client's form, or turns to there. */
-export type ChoiceChanges = Partial<UiState> & { readonly formKey?: string | undefined };
+export type ChoiceChanges = Partial<UiState>;
 
 const choiceListeners = new Set<(changes: ChoiceChanges) => void>();
 
@@ -196,6 +212,7 @@ const PICTURE_FIELDS = ['stage', 'keptFigure', 'gossip', 'merkle', 'question', '
 
 export const useUiStore = create<UiState>()((set) => ({
   ...preferences,
+  ...DEFAULT_KEY,
   ...NOTHING_SELECTED,
   viewPosition: 'live',
   stage: 'ring',
@@ -233,7 +250,7 @@ export const useUiStore = create<UiState>()((set) => ({
   },
 }));
 
-/** Opens a dialog, after selecting the node or key that it applies to. */
+/** Opens a dialog, after selecting the node that it applies to. */
 export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): void {
   makeChoice(selection);
   useUiStore.setState({ ...selection, dialog });
@@ -260,16 +277,29 @@ export function showTab(tab: Stage | SideTab): void {
     );
 }
 
+/** Returns the selected node, unless the user has only opened its menu. */
+export const chosenNode = ({ selectedNode, showsNodeDetails }: UiState): NodeId | undefined =>
+  showsNodeDetails ? selectedNode : undefined;
+
+/** The limit of a key in a run file. */
+const MAX_KEY_LENGTH = 1024;
+
+export const isRecordableKey = (key: string): boolean => key !== '' && key.length <= MAX_KEY_LENGTH;
+
+/** Returns the key, unless nobody has chosen it or no run can have it. */
+export const chosenKey = ({ selectedKey, keyCause }: KeyState): string | undefined =>
+  keyCause !== 'default' && isRecordableKey(selectedKey) ? selectedKey : undefined;
+
 /** Returns what a saved run records of the page, so that it opens at the same place. */
 export function captureViewState({ sessionStart }: { readonly sessionStart: number }): RunSelection {
-  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage, keptFigure } =
-    useUiStore.getState();
+  const ui = useUiStore.getState();
+  const { viewPosition, selectedRequest, sideTab, stage, keptFigure } = ui;
   const { at, index } = viewPosition === 'live' ? {} : viewPosition;
   return {
     at,
     index: index === undefined ? undefined : index - sessionStart,
-    key: selectedKey,
-    node: selectedNode,
+    key: chosenKey(ui),
+    node: chosenNode(ui),
     request: selectedRequest,
     tab: sideTab,
     stage: stage === 'ring' ? undefined : stage,

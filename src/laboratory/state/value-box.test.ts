@@ -1,15 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import {
-  type ClientForm,
-  DEFAULT_FORM,
-  withDraft,
-  withKey,
-  withResponse,
-  withSentValue,
-  withTypedKey,
-} from './client-form';
+import { type ClientForm, DEFAULT_FORM, withDraft, withResponse, withSentValue } from './client-form';
+import { changeForm, formOf } from './clients';
+import { setKey } from './selected-key';
+import { type KeyCause, useUiStore } from './ui-store';
 import { valueBoxOf } from './value-box';
 
 let lab: ObservableLab;
@@ -22,11 +17,18 @@ beforeEach(async () => {
 afterEach(() => lab.close());
 
 const boxOf = (key: string, client = 'phone', showsUserText = true) =>
-  valueBoxOf({ ...form, key }, { lab, view: lab.trace.latest(), client, clients: ['phone', 'laptop'], showsUserText });
+  valueBoxOf(form, { key, lab, view: lab.trace.latest(), client, clients: ['phone', 'laptop'], showsUserText });
 
 const type = (key: string, text: string) => {
-  form = withDraft(withKey(form, key), key, { text, type: 'auto', typed: true });
+  changeKey(key, 'choice');
+  form = withDraft(form, key, { text, type: 'auto', typed: true });
 };
+
+function changeKey(key: string, cause: KeyCause) {
+  changeForm('phone', () => form);
+  setKey(key, cause);
+  form = formOf(useUiStore.getState(), 'phone');
+}
 
 async function put(key: string, written: PlainValue) {
   form = withSentValue(form, key, written);
@@ -86,7 +88,7 @@ it('keeps typed text with its key until it is sent, whatever is read', async () 
   await put('a', 'old');
   type('a', 'mine');
   await get('a');
-  form = withTypedKey(form, 'b');
+  changeKey('b', 'typing');
   expect([boxOf('a').text, boxOf('b').text]).toEqual(['mine', '']);
 
   await put('a', 'mine');
@@ -100,11 +102,18 @@ it('keeps typed text with its key until it is sent, whatever is read', async () 
 it('keeps a value while the name of its new key is corrected, but not under a stored key', async () => {
   await put('user:4', 'Grace');
   type('usr:42', 'Ada');
-  form = withTypedKey(withTypedKey(form, 'user:4'), 'user:42');
+  for (const key of ['user:4', 'user:42']) changeKey(key, 'typing');
   expect([boxOf('user:4').text, boxOf('user:42').text]).toEqual(['Grace', 'Ada']);
 
   await put('user:42', 'Ada');
   expect(boxOf('usr:42').text).toBe('');
+});
+
+it('leaves an unsent value with its key when a move changes the key', async () => {
+  await put('lamp', 7);
+  type('seat', 'ann');
+  changeKey('desk', 'move');
+  expect([boxOf('desk').text, boxOf('seat').text]).toEqual(['', 'ann']);
 });
 
 it('keeps the value of a put that failed, until the next read', async () => {

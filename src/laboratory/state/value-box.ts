@@ -1,11 +1,12 @@
-// Decides what a client's value box offers for the key in its form.
+// Decides what a client's value box offers for the key.
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { findWholeValue } from '#simulator/lab/inspection/whole-values.ts';
 import { returnedValues } from '#simulator/trace/events/response-values.ts';
 import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { parseValueInput } from '../format/values';
-import { type ClientForm, DEFAULT_FORM, inputOf, type ValueInput } from './client-form';
+import { type ClientForm, inputOf, type ValueInput } from './client-form';
+import { DEFAULT_KEY } from './ui-store';
 
 /** The items that tell the first carts of the clients apart, so that a first conflict can be read. */
 const FIRST_ITEMS = ['ink', 'cup', 'map', 'tea', 'oil', 'jam', 'gum', 'nut'];
@@ -18,6 +19,7 @@ export interface ValueBox extends ValueInput {
 interface BoxSources {
   readonly lab: ObservableLab;
   readonly view: ClusterView;
+  readonly key: string;
   readonly client: string;
   readonly clients: readonly string[];
   /** False if a student may have written what the client has read, and that must stay hidden. */
@@ -28,8 +30,8 @@ const emptyBox = (lacks: NonNullable<ValueBox['lacks']>): ValueBox => ({ text: '
 
 /** Returns the key's draft, or else what the client last read or wrote, or else its first cart. */
 export function valueBoxOf(form: ClientForm, sources: BoxSources): ValueBox {
-  const { key, drafts, retypedKey } = form;
-  const { view, client, clients } = sources;
+  const { drafts, retypedKey } = form;
+  const { view, key, client, clients } = sources;
   const draft = drafts.get(key);
   if (draft !== undefined) return { text: draft.text, type: draft.type };
 
@@ -42,12 +44,12 @@ export function valueBoxOf(form: ClientForm, sources: BoxSources): ValueBox {
   if (seen !== undefined) return seen;
 
   const isFirstRequest = !view.requests.entries.has(client);
-  const offersCart = key === DEFAULT_FORM.key || (isFirstRequest && (isNew || key.startsWith('cart:')));
+  const offersCart = key === DEFAULT_KEY.selectedKey || (isFirstRequest && (isNew || key.startsWith('cart:')));
   return offersCart ? inputOf(['pen', FIRST_ITEMS[clients.indexOf(client)] ?? 'ink']) : emptyBox('value');
 }
 
-function lastSeen({ key, given, earlier }: ClientForm, sources: BoxSources): ValueBox | undefined {
-  const { lab, view, client, showsUserText } = sources;
+function lastSeen({ given, earlier }: ClientForm, sources: BoxSources): ValueBox | undefined {
+  const { lab, view, key, client, showsUserText } = sources;
   const response = lastResponseOf(view.requests, client, key);
   if (response === undefined) return undefined;
 

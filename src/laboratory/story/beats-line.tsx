@@ -20,6 +20,9 @@ interface BeatsLineProps {
 
 export function BeatsLine({ line: { beats, steps, mark, isLater }, currentId }: BeatsLineProps) {
   const [isOpen, setOpen] = useState(false);
+  const { goToBeat } = useActions();
+  // A single step would only repeat the title.
+  const onlyStep = steps.length > 1 ? undefined : (steps[0] ?? beats[0]);
   const title = lineTitle(beats);
   const note = beats.find(({ id }) => id === currentId)?.detail;
 
@@ -29,7 +32,11 @@ export function BeatsLine({ line: { beats, steps, mark, isLater }, currentId }: 
       data-later={isLater ? '' : undefined}
       className={LINE_CLASS}
     >
-      <LineHeading mark={mark} isOpen={isOpen} onToggle={() => setOpen(!isOpen)}>
+      <LineHeading
+        mark={mark}
+        isOpen={onlyStep ? undefined : isOpen}
+        onClick={() => (onlyStep ? goToBeat(onlyStep) : setOpen(!isOpen))}
+      >
         <span className="truncate" title={beats.length === 1 ? beats[0]?.text : title}>
           {title}
         </span>
@@ -41,17 +48,18 @@ export function BeatsLine({ line: { beats, steps, mark, isLater }, currentId }: 
 
 interface LineHeadingProps {
   readonly mark: string;
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
+  /** Undefined for a line that does not unfold. */
+  readonly isOpen: boolean | undefined;
+  readonly onClick: () => void;
   readonly children: ReactNode;
 }
 
-export function LineHeading({ mark, isOpen, onToggle, children }: LineHeadingProps) {
+export function LineHeading({ mark, isOpen, onClick, children }: LineHeadingProps) {
   return (
     <button
       type="button"
       aria-expanded={isOpen}
-      onClick={ignoreDoubleClick(onToggle)}
+      onClick={ignoreDoubleClick(onClick)}
       className="flex min-h-7 w-full items-center gap-2 rounded-lg px-2 text-left -outline-offset-2 group-data-current/line:font-semibold hover:bg-ink/5"
     >
       <span

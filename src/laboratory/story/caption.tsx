@@ -1,9 +1,11 @@
-// The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
+// The player's caption: the current beat, or the event that the user has stepped to.
 
 import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { historyProgress } from '#simulator/lab/browser-session/restore-history.ts';
+import { keyNamedBy } from '#simulator/trace/story/beat.ts';
 import { type CaptionedBeat, captionText } from '#simulator/trace/story/captioned-beat.ts';
 import { describeEvent } from '#simulator/trace/text/describe-event.ts';
+import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useAnnouncement } from '../announcer/announcer';
 import { Button } from '../components/button';
 import { ReplayStatus } from '../components/replay-status';
@@ -14,6 +16,7 @@ import { useScreen } from '../screen/use-screen';
 import { storageNode } from '../selectors/subject';
 import { avoidedNode } from '../state/plugs';
 import { useIsRestoring, usePercent } from '../state/restoring';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { useSubject } from '../views/common/use-subject';
 import { isDrawnIn, rulesOf, viewDrawing } from '../views/view-table';
@@ -50,14 +53,16 @@ export function Caption() {
   const isRestoring = useIsRestoring(useLab());
   const isHidden = useUiStore((ui) => ui.isCaptionHidden) || isRestoring;
   const beat = useNarration((story) => (isHidden ? undefined : story.caption));
-  const keyCaption = useNarration((story) => (isHidden ? undefined : story.keyCaption));
-  const event = useNarration((story) => (keyCaption === undefined ? story.steppedTo : undefined));
-  const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
-  const detour = useDetourText(event === undefined && keyCaption === undefined ? beat : undefined);
+  const aside = useNarration((story) => (isHidden ? undefined : story.aside));
+  const event = useNarration((story) => story.steppedTo);
+  const sentence = beat ?? aside;
+  const detour = useDetourText(event === undefined ? beat : undefined);
   const text = event === undefined ? sentence && detour + sentence.text : describeEvent(event);
 
   const otherView = useOtherView(event === undefined ? beat : undefined);
-  const leads = event === undefined && otherView === undefined;
+  const otherKey = event === undefined && aside !== undefined ? keyNamedBy(aside) : undefined;
+  const isSmall = (otherView ?? otherKey) !== undefined;
+  const leads = event === undefined && !isSmall;
 
   const percent = usePercent(historyProgress(useLab()));
   if (percent !== undefined)
@@ -72,12 +77,13 @@ export function Caption() {
           lineHeight: LINE_HEIGHT,
           fontSize: leads && sentence ? fontSizeOf(detour + captionText(sentence)) : undefined,
         }}
-        className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${otherView ? 'text-xs text-ink-2' : ''}`}
+        className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${isSmall ? 'text-xs text-ink-2' : ''}`}
       >
-        {event === undefined && beat?.story !== undefined && <span className="text-ink-2">{beat.story}: </span>}
+        {event === undefined && sentence?.story !== undefined && <span className="text-ink-2">{sentence.story}: </span>}
         {text}
       </p>
       {otherView && <ViewLink stage={otherView} />}
+      {otherKey !== undefined && <KeyLink name={otherKey} />}
     </div>
   );
 }
@@ -94,6 +100,17 @@ function useOtherView(beat: CaptionedBeat | undefined): Stage | undefined {
   const node =
     rulesOf(stage).pictureOf === 'node' ? storageNode(cluster(), { node: shownNode, key }, false) : undefined;
   return isDrawnIn({ stage, node }, beat) ? undefined : viewDrawing(beat);
+}
+
+function KeyLink({ name }: { readonly name: string }) {
+  const text = useViewSelector(({ view }) => shortKey(name, view.versions.keys()).text);
+
+  return (
+    <Button look="link" data-caption-link="" className="shrink-0 text-xs" onClick={() => setKey(name)}>
+      <span>Switch to </span>
+      <bdi translate="no">{text}</bdi>
+    </Button>
+  );
 }
 
 function ViewLink({ stage }: { readonly stage: Stage }) {

@@ -13,27 +13,27 @@ import { currentNodes } from '../context/nodes';
 import { currentChoices } from '../context/use-narration';
 import { useGuidance } from '../guidance/guidance';
 import { MIN_CAPTION_MS } from '../playback/caption-time';
+import { followPlayingKey } from '../playback/key-moves';
 import { type Following, isReplaying, type Playback, type StoryView } from '../playback/playback';
 import { playableUntil } from '../playback/rerun-playback';
 import { playbackOf, shownView } from '../playback/store';
 import { useScreen } from '../screen/use-screen';
 import { storageNode } from '../selectors/subject';
-import { isFormField } from '../state/clients';
 import { useIsImporting } from '../state/importing';
 import { closePreparedInspector, prepareInspector } from '../state/prepared-inspector';
 import { replayProgressOf, shownRun, useRuns } from '../state/runs';
-import { makeChoice, onChoice, useUiStore, type ViewPosition } from '../state/ui-store';
+import { onChoice, useUiStore, type ViewPosition } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
 import { compactionsOf } from '../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../views/view-table';
 import { Narrator } from './narrator';
 import { openView } from './open-view';
-import type { Recording } from './recorded-views';
+import { type Recording, recordedKey } from './recorded-views';
 import { storyTempo } from './story-pace';
 
 /** The parts of the UI store from which the story is read. */
 const STORY_CHOICES = [
-  ...(['selectedKey', 'selectedNode', 'stage', 'gossip', 'merkle'] as const),
+  ...(['selectedKey', 'narratedKey', 'selectedNode', 'stage', 'gossip', 'merkle'] as const),
   ...(['showsEveryStep', 'showsDetails', 'watched'] as const),
 ];
 
@@ -69,27 +69,16 @@ function connect(lab: ObservableLab): () => void {
   });
   const readFollowing = (): Following => ({
     choices: currentChoices(),
-    followsKeys: activity === undefined,
-    isBranch: fork !== undefined,
     shared,
     recordedView: (caption) => narrator.recordedView(recorded, caption),
+    recordedKey: (caption) => source && shared && recordedKey(source, caption, lab.trace),
   });
 
-  const chooseFormKey = () => makeChoice({ formKey: currentChoices().formKey });
-  // Leaving the form keeps its key on display. React can move the focus while it renders, so the choice comes afterwards.
-  const onFocus = ({ type, target, relatedTarget }: FocusEvent): void => {
-    const keepsKey = type === 'focusin' || playback.state.choice.held?.key === currentChoices().formKey;
-    if (keepsKey && isFormField(target) && !isFormField(relatedTarget)) queueMicrotask(chooseFormKey);
-  };
-  document.addEventListener('focusin', onFocus);
-  document.addEventListener('focusout', onFocus);
-
   const stops = [
-    () => document.removeEventListener('focusin', onFocus),
-    () => document.removeEventListener('focusout', onFocus),
     () => clearTimeout(start),
     playback.store.subscribe((now) => inspectAhead(lab, recording(), now)),
     () => closePreparedInspector(lab),
+    followPlayingKey(lab),
     onChoice((changes) => {
       // The user chooses in the view that they see, which may be a recorded one.
       const shown = shownView();
@@ -117,7 +106,7 @@ function connect(lab: ObservableLab): () => void {
 }
 
 function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording | undefined): StoryView {
-  const { selectedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched } = useUiStore.getState();
+  const { narratedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched } = useUiStore.getState();
   if (watched !== undefined) {
     const { beats } = watched;
     const lists = { beats, steps: beats, outline: beats, length: lab.trace.length };

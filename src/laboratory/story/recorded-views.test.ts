@@ -3,8 +3,8 @@ import { labTime, nodeId } from '#base/ids.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { captureRun, parseRun, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
 import { writeUntil } from '../actions/sample-data';
+import { keyOfCaption } from '../playback/narrated';
 import { eventsBefore } from '../state/view-at';
-import { subjectOfCaption } from '../views/view-table';
 import { Narrator } from './narrator';
 import { viewOfBeat } from './recorded-views';
 
@@ -19,8 +19,7 @@ async function openLecture() {
     const recording = { views, until: labTime(lab.now() + 1) };
     const captions = new Narrator(trace).narrate({ recording }).beats;
     return captions.map(
-      (each) =>
-        `${viewOfBeat(views, each, trace)?.stage} ${each.kind} ${subjectOfCaption(each, captions, { stage: 'ring', isRecorded: true }).key}`,
+      (each) => `${viewOfBeat(views, each, trace)?.stage} ${each.kind} ${keyOfCaption(each, captions)}`,
     );
   };
   return { lab, views, open, moments };

@@ -3,7 +3,7 @@
 import type { LabTime } from '#base/ids.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { parseStage, type Stage } from '#base/view-names.ts';
-import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
+import { endOfRun, type RecordedChange, type Run, type ViewChange } from '#simulator/lab/runs/run-file.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
@@ -34,13 +34,22 @@ const INTRODUCTIONS: Readonly<Record<Stage, string | undefined>> = {
 /** An introduction has a negative id, which gives its view's position in the list. */
 const isIntroduction = ({ id }: Beat): boolean => id < 0;
 
+/** An introduction is at the moment at which its view opened, and so comes after the other changes of that moment. */
+function isMadeBefore({ at, after = 0 }: RecordedChange, beat: Beat, trace: TraceLog): boolean {
+  if (at !== beat.at) return at < beat.at;
+  return eventsBefore(trace, at, beat.index) + (isIntroduction(beat) ? 1 : 0) > after;
+}
+
 /** Returns the view that was open when the beat happened. */
 export function viewOfBeat(views: readonly ViewChange[], beat: Beat, trace: TraceLog): ViewChange | undefined {
   if (isIntroduction(beat)) return views[-1 - beat.id];
+  return views.findLast((view) => isMadeBefore(view, beat, trace)) ?? views[0];
+}
 
-  const isOpened = ({ at, after = 0 }: ViewChange) =>
-    at < beat.at || (at === beat.at && eventsBefore(trace, at, beat.index) > after);
-  return views.findLast(isOpened) ?? views[0];
+/** Returns the key that the run's author had when the beat happened, if the run has recorded one by then. */
+export function recordedKey(run: Run, beat: Beat, trace: TraceLog): string | undefined {
+  const keys = beat.at <= endOfRun(run) ? run.shown?.keys : undefined;
+  return keys?.findLast((change) => isMadeBefore(change, beat, trace))?.key;
 }
 
 /** Whether the view that was open narrates the beat, if that is background work. */

@@ -26,6 +26,7 @@ import { useShows } from '../screen/use-screen';
 import { adviceForMissedQuorum } from '../selectors/quorum-shortfall';
 import { hasConflict, verdictOf } from '../selectors/request-summary';
 import { openResolveDialog } from '../state/clients';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { WhyButton } from '../views/why/why-button';
 import { LINE_CLASS, LineHeading, NOTE_CLASS, StepList } from './beats-line';
@@ -54,10 +55,8 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
   const outcome = outcomeOf(request, anomaly);
 
   const toggle = () => {
-    const { select } = useUiStore.getState();
-    select(
-      isSelected ? { selectedRequest: undefined } : { selectedRequest: request.request, selectedKey: request.key },
-    );
+    if (!isSelected) setKey(request.key);
+    useUiStore.getState().select({ selectedRequest: isSelected ? undefined : request.request });
   };
 
   const isNotable =
@@ -79,7 +78,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
       data-selected={flag(isSelected)}
       className={LINE_CLASS}
     >
-      <LineHeading mark={mark} isOpen={isSelected} onToggle={toggle}>
+      <LineHeading mark={mark} isOpen={isSelected} onClick={toggle}>
         <RequestTitle
           request={request}
           namesKey={namesKey}
@@ -222,6 +221,7 @@ function RequestDetails({ request, anomaly }: NotesProps) {
   const at = request.answeredAt ?? request.startedAt;
   const goToResponse = () => {
     goTo({ at });
+    setKey(request.key, 'move');
     choose({ phoneTab: 'ring' });
   };
 

@@ -35,8 +35,7 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   if (!isGuided && isGuidedTime && !isPast) setGuidedTime(false);
   const isMuted = !showsUserText || (isGuidedTime && !isWatching);
 
-  const selected = useNarration(({ keyCaption, steppedTo, isRecalled, caption }) => {
-    if (keyCaption !== undefined) return keyCaption;
+  const selected = useNarration(({ steppedTo, isRecalled, caption }) => {
     if (steppedTo !== undefined) return describeEvent(steppedTo);
     return isRecalled && caption !== undefined ? captionText(caption) : undefined;
   });

@@ -1,4 +1,5 @@
-// The story as a list with a line for each request, fault or repair. A click on a line shows its steps.
+// The story as a list with a line for each request, fault or repair. A click on a line shows its steps, or goes to
+// its only one.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '#simulator/trace/story/beat.ts';

@@ -1,5 +1,6 @@
 // @module-tag long
 // Story, and the answers that Why? gives about it.
+
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { labTime } from '#base/ids.ts';
@@ -9,6 +10,7 @@ import { captureRun } from '#simulator/lab/runs/run-file.ts';
 import { playbackActions } from '../actions/playback-actions';
 import { openSharedRun } from '../sharing/shared-view-state';
 import { labOf, useRuns } from '../state/runs';
+import { setKey } from '../state/selected-key';
 import { showTab, useUiStore } from '../state/ui-store';
 import { createLab, mount, nextCaption, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
@@ -175,8 +177,8 @@ describe('Story', () => {
     await expect.poll(stages).toEqual(['versions', 'ring']);
 
     // A selection keeps the view, but does not leave the recording.
-    useUiStore.getState().select({ selectedKey: 'other' });
-    await expect.poll(caption).toMatch(/^Now showing other/);
+    setKey('other');
+    await expect.element(page.getByRole('button', { name: `Switch to ${KEY}` })).toBeVisible();
     expect(stages()[0]).toBe('versions');
     await playUntil(/“v2”/);
     await expect.poll(stages).toEqual(['messages', 'versions']);

@@ -26,7 +26,8 @@ import { PageToaster } from '../page/page-toaster';
 import { useAppearance } from '../page/use-appearance';
 import { narrated } from '../playback/narrated';
 import { playbackOf } from '../playback/store';
-import { labOf, setMainLab, useRuns } from '../state/runs';
+import { labOf, lastKeyOf, setMainLab, useRuns } from '../state/runs';
+import { setKey } from '../state/selected-key';
 import { type UiState, useUiStore } from '../state/ui-store';
 import { viewAt } from '../state/view-at';
 import { Narration } from '../story/narration';
@@ -44,7 +45,7 @@ export interface MountOptions {
   readonly window?: Size;
   /** The size of the flex column that holds the component. Default: the whole window. */
   readonly size?: Size;
-  /** The user's choices, such as `theme`, `stage`, `selectedKey` and `viewPosition`. */
+  /** The user's choices, such as `theme`, `stage`, `selectedKey` and `viewPosition`. The default key is that of the last request. */
   readonly ui?: Partial<UiState>;
   /** Default: one that only has links, so that the top bar and the welcome card have their usual size. */
   readonly products?: readonly Product[];
@@ -138,6 +139,9 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
 
   setMainLab(lab);
   useUiStore.setState({ ...ui });
+  const lastKey = lastKeyOf({ commands: lab.commandLog() });
+  if (ui?.selectedKey !== undefined) setKey(ui.selectedKey);
+  else if (lastKey !== undefined) setKey(lastKey, 'move');
   root = createRoot(container, { onCaughtError: (thrown) => void renderErrors.push(thrown) });
   flushSync(() =>
     root?.render(

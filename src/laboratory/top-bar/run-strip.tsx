@@ -24,6 +24,7 @@ import {
   unsavedReason,
   useRuns,
 } from '../state/runs';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { ReplayProgress } from './replay-progress';
 
@@ -147,7 +148,11 @@ function BackButton({ run }: { readonly run: OpenRun }) {
   const goBack = (): void => {
     if (page === undefined) showRun(from?.id ?? MAIN_RUN);
     else navigate(page.hash);
-    if (page === undefined && answer !== undefined) useUiStore.setState({ ...answer, phoneTab: 'ring' });
+    if (page !== undefined || answer === undefined) return;
+
+    const { selectedKey, ...place } = answer;
+    setKey(selectedKey);
+    useUiStore.setState({ ...place, phoneTab: 'ring' });
   };
   const place = page?.name ?? (answer && 'the answer');
   const target = place ?? (from && `“${from.name}”`) ?? (isNewcomer ? undefined : 'my cluster');

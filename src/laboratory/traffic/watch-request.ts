@@ -5,6 +5,7 @@ import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { TrafficMark } from '#simulator/trace/views/views.ts';
 import { playHistory } from '../playback/replay';
+import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { storyTempo } from '../story/story-pace';
 
@@ -15,7 +16,8 @@ const TAIL_US = 1_000;
 export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void {
   const { viewPosition, selectedKey, select, choose } = useUiStore.getState();
 
-  select({ selectedNode: undefined, selectedKey: mark.key, selectedRequest: mark.request });
+  setKey(mark.key ?? selectedKey, 'move');
+  select({ selectedNode: undefined, selectedRequest: mark.request });
   choose({ watched: { mark, beats }, stage: 'ring', phoneTab: 'ring' });
   replayWatched(lab);
 
@@ -24,7 +26,7 @@ export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: reado
     if (!isBack && ui.viewPosition !== 'live') return;
     unsubscribe();
 
-    select({ selectedKey });
+    setKey(selectedKey, 'move');
     if (isBack) choose({ viewPosition });
     choose({ watched: undefined });
   });

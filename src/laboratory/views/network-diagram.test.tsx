@@ -419,7 +419,8 @@ it('a value lights up its version under the pointer, and a click offers it whole
   expect(all('[role=menu]')).toEqual([]);
   await expect.element(page.getByRole('dialog')).toMatchTextContent(/vector clock.*n1:\d/);
   await button('Copy into the form').click();
-  const { key, drafts } = formOf(useUiStore.getState(), 'phone');
+  const { selectedKey: key } = useUiStore.getState();
+  const { drafts } = formOf(useUiStore.getState(), 'phone');
   expect([key, JSON.parse(drafts.get(KEY)?.text ?? '').note]).toEqual([KEY, 'aisle seat '.repeat(40)]);
 });
 

@@ -2,6 +2,7 @@
 // Plays seeded random runs on the mounted laboratory. After each step, the whole Overview must be about one key, and
 // agree with the nodes' disks, with the faults that the test injected, and with the responses that it got. No request
 // may move a node, and a client moves only if it is dragged, or if its request enters elsewhere.
+
 import { expect, it, vi } from 'vitest';
 import { type Locator, locators, page, userEvent } from 'vitest/browser';
 import { labTime, nodeId } from '#base/ids.ts';
@@ -10,6 +11,8 @@ import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { useView } from '../context/lab-context';
 import { LabPage } from '../page/lab-page';
+import { moveTo } from '../playback/key-moves';
+import { setKey } from '../state/selected-key';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { clientProblems, isPluggedInto } from '../testing/client-checks';
 import { createLab, mount, textProblems } from '../testing/mount';
@@ -102,12 +105,14 @@ function disagreementsOf(caption: string, picture: string): string[] {
 }
 
 function subjectProblems(): string[] {
-  const caption = all('[data-caption]')[0]?.textContent ?? '';
+  // A caption about another key has a link to that key.
+  const caption = all('[data-caption-link]').length > 0 ? '' : (all('[data-caption]')[0]?.textContent ?? '');
   const key = all('[data-about]')[0]?.dataset.about;
   const title = all('[data-network-key]')[0]?.textContent;
   return [
     ...disagreementsOf(caption, wordsIn(all('[data-ring], [aria-label=Mechanisms]'))),
     ...(key === undefined || title === key ? [] : [`the network does not name ${key}`]),
+    ...(key === undefined || useUiStore.getState().selectedKey === key ? [] : [`the form does not have ${key}`]),
   ];
 }
 
@@ -287,8 +292,8 @@ async function playRandomRun(
 
     if (hasRequest) {
       const [key, via] = [pick(KEYS), plugs.get(client) ?? ''];
-      // The form selects the key of its request, and a program does not.
-      if (random.chance(0.7)) useUiStore.getState().select({ selectedKey: key });
+      // A request that has waited in the queue can be for another key than the form's.
+      if (random.chance(0.7)) setKey(key);
       await frames(3);
       const isShown = all('[data-about]')[0]?.dataset.about === key;
 
@@ -337,7 +342,7 @@ async function playRandomRun(
     // The parts of the screen may lag behind the cluster, but never behind each other.
     const moments = action === 'rewind' ? [1, 2, 3].map(() => ({ at: labTime(random.integer(0, lab.now())) })) : [];
     for (const position of [...moments, 'live' as const]) {
-      useUiStore.getState().goTo(position);
+      moveTo(lab, position);
       await frames(2);
       expect(subjectProblems(), `seed ${seed}: ${log}`).toEqual([]);
     }

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { elementsToSvg, pictureParts } from '../image-export/element-to-svg';
-import { useUiStore } from '../state/ui-store';
+import { setKey } from '../state/selected-key';
 import { createLab, narration, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 
@@ -45,7 +45,7 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   const firstFrame = frame();
   await screenshot('overview-first');
 
-  useUiStore.getState().select({ selectedKey: SEAT });
+  setKey(SEAT);
   await sellSeatTwice(lab);
   await expect.poll(figures).toEqual(['versions']);
   await expect.poll(() => texts('[data-finding]').filter((text) => before.includes(text))).toEqual([]);

@@ -2,7 +2,7 @@
 // This loads with the views, so the start-up scripts must not import it.
 import { parseStage, type Stage } from '#base/view-names.ts';
 import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
-import { type Beat, type BeatTopic, keyNamedBy } from '#simulator/trace/story/beat.ts';
+import type { Beat, BeatTopic } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import type { SelectedReplicas } from '#simulator/trace/story/merkle-beats.ts';
 import { isAboutConcurrentWrites, isLoss, isOneOf, isSetback, type Kinds } from '#simulator/trace/story/step-kinds.ts';
@@ -137,26 +137,13 @@ const VIEW_OF_TOPIC: Partial<Record<BeatTopic, Stage>> = {
 export const viewDrawing = ({ topic }: Beat): Stage => VIEW_OF_TOPIC[topic] ?? 'ring';
 
 /**
- * Returns what the picture of a caption is about, in place of the selection. The page, links and slides all use this.
- * `view` is the open view. If it was recorded, its subjects are those of the run's author.
+ * Returns the nodes and the range that the picture of a caption is about, in place of the selection. The page, links and
+ * slides all use this. `view` is the open view. If it was recorded, its subjects are those of the run's author.
  */
 export function subjectOfCaption(
   caption: Beat,
-  captions: readonly Beat[],
   view: Omit<ViewChange, 'at'> & { readonly isRecorded?: boolean },
 ): Subject {
   const { node, peer, range, pair, stage, isRecorded } = view;
-
-  // A caption that names no key, such as a crash, keeps the user's last key. In a recording, it may take the first.
-  const withKeys = captions.filter(
-    (each) => each.onlyIn === undefined && each.topic !== 'traffic' && keyNamedBy(each) !== undefined,
-  );
-  const earlier = withKeys.findLast(({ index }) => index <= caption.index) ?? (isRecorded ? withKeys[0] : undefined);
-  const key = keyNamedBy(caption) ?? (earlier && keyNamedBy(earlier));
-
-  return {
-    ...(key !== undefined && { key }),
-    ...(isRecorded && { node, peer, range, pair }),
-    ...rulesOf(stage).subjectOf?.(caption, view),
-  };
+  return { ...(isRecorded && { node, peer, range, pair }), ...rulesOf(stage).subjectOf?.(caption, view) };
 }

@@ -1,4 +1,5 @@
 // The answer to "why?" in short: the cause, a remedy with its price, and the next remedy.
+
 import type { ReactNode } from 'react';
 import type { FindingsText } from '#simulator/analysis/remedies/findings.ts';
 import type { Answer } from '#simulator/trace/why/answer.ts';
@@ -6,7 +7,7 @@ import { Button } from '../components/button';
 import { GlossaryText } from '../components/glossary-text';
 import { useCanAct } from '../context/page-context';
 import { useScreen, useShows } from '../screen/use-screen';
-import { openDialog } from '../state/ui-store';
+import { openResolveDialog } from '../state/clients';
 import { RuleText } from './rule-text';
 import { WatchButton } from './watch-button';
 
@@ -56,7 +57,7 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
                 {...(!experiment && { look: 'primary' })}
                 data-controls=""
                 disabled={!canAct}
-                onClick={() => openDialog('resolve', { selectedKey: answer.key })}
+                onClick={() => openResolveDialog({ key: answer.key })}
               >
                 Resolve…
               </Button>

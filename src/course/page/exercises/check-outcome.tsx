@@ -4,9 +4,11 @@ import type { ReactNode } from 'react';
 import { Announced } from '#laboratory/announcer/announced.tsx';
 import { showError } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
+import { useLab } from '#laboratory/context/lab-context.tsx';
+import { moveTo } from '#laboratory/playback/key-moves.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { openRun } from '#laboratory/state/open-run.ts';
-import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { selectRequest } from '#laboratory/state/select-request.ts';
 import type { GoalResult } from '../../exercises/exercise';
 import { buildAttemptRun, runIncluding, type StudentWork } from '../../grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../grading/grading';
@@ -118,11 +120,11 @@ function GoalFeedback({ title, finding, isAdvice = false }: GoalFeedbackProps) {
 }
 
 function SeekToFindingLink({ finding: { at, request, node } }: { readonly finding: GoalResult }) {
-  const { goTo, select } = useUiStore.getState();
+  const lab = useLab();
   if (at === undefined) return null;
   const seekToFinding = () => {
-    goTo({ at });
-    select({ selectedRequest: request, selectedNode: node });
+    moveTo(lab, { at });
+    selectRequest(request, { selectedNode: node });
   };
   return (
     <Button look="link" onClick={seekToFinding}>
@@ -136,7 +138,7 @@ function FailingSeedNotice({ miss: { seed, finding }, work }: { readonly miss: M
     const run = buildAttemptRun(work, seed);
     const options = { name: `${run.name}, seed ${seed}`, ...(finding.at === undefined ? {} : { at: finding.at }) };
     if (await openRun(runIncluding(run, finding.at), options))
-      useUiStore.getState().select({ selectedRequest: finding.request, selectedNode: finding.node });
+      selectRequest(finding.request, { selectedNode: finding.node });
   };
   return (
     <p>

@@ -9,7 +9,6 @@ import { ArrivalHeading } from '#laboratory/components/arrival-heading.tsx';
 import { Button } from '#laboratory/components/button.tsx';
 import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
-import { formOf } from '#laboratory/state/clients.ts';
 import { openRun } from '#laboratory/state/open-run.ts';
 import { closeRun, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
@@ -197,10 +196,8 @@ function ExerciseButtons({ open, isSolved }: OpenExerciseProps & { readonly isSo
 
   // A full memtable is frozen only when the next write arrives.
   const fillMemtable = (): void => {
-    const ui = useUiStore.getState();
-    const { key } = formOf(ui, ui.client);
-    ui.select({ selectedKey: key });
-    for (const value of ['a long shopping list'.padEnd(memtableBytes), 'pen']) void put(ui.client, key, value, {});
+    const { client, selectedKey: key } = useUiStore.getState();
+    for (const value of ['a long shopping list'.padEnd(memtableBytes), 'pen']) void put(client, key, value, {});
   };
 
   return (

@@ -2,9 +2,9 @@
 
 import { redirect } from '#laboratory/browser/address.ts';
 import { startPlaying } from '#laboratory/playback/store.ts';
-import { selectKeyAndFillForm } from '#laboratory/state/clients.ts';
 import { openRuns } from '#laboratory/state/open-run.ts';
 import { labOf, useRuns } from '#laboratory/state/runs.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { isTaskItem, studentTaskLink } from '../../assignments/assignment';
@@ -91,7 +91,7 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       const { choose, clients, client } = useUiStore.getState();
       choose({ stage: task.exercise.show?.stage ?? 'ring', client: clients[0] ?? client });
       const key = task.personal?.key ?? task.exercise.variation?.key;
-      if (key !== undefined) selectKeyAndFillForm(key);
+      if (key !== undefined) setKey(key);
       followRun(lab, run);
     };
     return { onShow };

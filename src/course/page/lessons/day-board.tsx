@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Button } from '#laboratory/components/button.tsx';
 import { useActions, useLab, useView } from '#laboratory/context/lab-context.tsx';
 import { playbackOf } from '#laboratory/playback/store.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { StoryList } from '#laboratory/story/story-list.tsx';
 import { NetworkDiagram } from '#laboratory/views/network-diagram.tsx';
@@ -31,7 +32,8 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
   const { goTo, select } = useUiStore.getState();
   const openMoment = ({ at: moment, request: { request, key } }: DayEntry) => {
     setOpened(true);
-    select({ selectedRequest: request, selectedKey: key });
+    setKey(key);
+    select({ selectedRequest: request });
     // Several beats can share the moment, so go to this request's own.
     const beats = playbackOf(lab).state.story?.beats ?? [];
     const ofKey = beats.filter((beat) => beat.at === moment && beat.key === key);
@@ -41,7 +43,8 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
   };
   const closeMoment = () => {
     setOpened(false);
-    select({ selectedRequest: undefined, selectedKey: show?.key });
+    setKey(show?.key ?? useUiStore.getState().selectedKey, show?.key === undefined ? 'default' : 'choice');
+    select({ selectedRequest: undefined });
     goTo({ at: to });
   };
 

@@ -13,7 +13,7 @@ import { TONE_CLASSES } from '#laboratory/request-details/tone-classes.ts';
 import { MainDiagram } from '#laboratory/screen/use-screen.ts';
 import { verdictOf } from '#laboratory/selectors/request-summary.ts';
 import { labOf, runName, useRuns } from '#laboratory/state/runs.ts';
-import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { chosenKey, useUiStore } from '#laboratory/state/ui-store.ts';
 import { MAX_STAMP_NODES } from '#laboratory/views/network/cards/stamp.ts';
 import { VersionStamp } from '#laboratory/views/network/cards/version-stamp.tsx';
 import { type MovableToken, MovableTokenContext } from '#laboratory/views/network/scene/movable-token.ts';
@@ -214,7 +214,7 @@ function MovedKeys() {
  */
 function ReplicaClocks() {
   const { view } = useView();
-  const key = view.versions.get(useUiStore((ui) => ui.selectedKey) ?? '');
+  const key = view.versions.get(useUiStore(chosenKey) ?? '');
   const nodes = [...view.nodes.keys()].slice(0, MAX_STAMP_NODES);
   return (
     <div className="flex shrink-0 justify-center gap-2 px-2 pt-2 sm:gap-6">
@@ -245,7 +245,7 @@ function ReplicaClocks() {
 /** The context that each writer of the selected key holds, and the one that the selected put was sent with. */
 function ClientContexts() {
   const { requests } = useView().view;
-  const key = useUiStore((ui) => ui.selectedKey) ?? '';
+  const key = useUiStore(chosenKey) ?? '';
   const selected = useUiStore((ui) => ui.selectedRequest && requests.recent.get(ui.selectedRequest));
   const puts = [...requests.recent.values()].filter((request) => request.key === key && request.op === 'put');
   const writers = new Set(puts.flatMap(({ client }) => client ?? []));

@@ -41,7 +41,7 @@ function momentOfStep(lab: ObservableLab, lesson: Parameters<typeof currentScene
     steppedTo: undefined,
     choice: { view: 'chosen' },
   } as const;
-  const { subject } = narrated(narrative, { ...currentChoices(), step: stepChoiceOf(lesson) }, state.view);
+  const { subject } = narrated(narrative, currentChoices(stepChoiceOf(lesson)), state.view);
   return { ...state, trace: lab.trace, index: lab.trace.indexAfter(at), selection: subject, caption: undefined };
 }
 

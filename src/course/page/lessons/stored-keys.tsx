@@ -7,7 +7,7 @@ import { useSize } from '#laboratory/browser/use-size.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { useHiddenParts } from '#laboratory/screen/use-screen.ts';
-import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { chosenKey, useUiStore } from '#laboratory/state/ui-store.ts';
 import { keyLocations } from '../../lessons/key-locations';
 
 /** Further keys are counted but not drawn. */
@@ -33,7 +33,7 @@ const withoutHiddenParts = (
 export function StoredKeys() {
   const { config } = useLab();
   const { view } = useView();
-  const selectedKey = useUiStore((ui) => ui.selectedKey);
+  const selectedKey = useUiStore(chosenKey);
   const hidden = useHiddenParts();
   const [frame, size] = useSize<HTMLDivElement>();
 

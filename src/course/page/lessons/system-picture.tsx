@@ -5,7 +5,7 @@ import type { NodeId } from '#base/ids.ts';
 import { useSize } from '#laboratory/browser/use-size.ts';
 import { useLab, useView } from '#laboratory/context/lab-context.tsx';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { chosenKey, useUiStore } from '#laboratory/state/ui-store.ts';
 import type { RequestView } from '#simulator/trace/views/views.ts';
 import { NODE_PARTS, type NodePart, requestPath, type Topics } from '../../design/request-path';
 import { chapterRoute } from '../state/routes';
@@ -21,7 +21,8 @@ export function SystemPicture() {
 
   const { config, trace } = useLab();
   const { view, at } = useView();
-  const { selectedRequest, selectedNode, selectedKey = '' } = useUiStore();
+  const { selectedRequest, selectedNode } = useUiStore();
+  const selectedKey = useUiStore(chosenKey) ?? '';
   const request: RequestView | undefined = selectedRequest && view.requests.recent.get(selectedRequest);
   const node = request?.coordinator ?? selectedNode ?? (config.nodes[0]?.id as NodeId);
   const path = request && requestPath(request, trace.events({ from: request.startedAt, to: at }));

@@ -11,6 +11,7 @@ import { useActions, useLab, useViewSelector } from '#laboratory/context/lab-con
 import { currentNodes } from '#laboratory/context/nodes.ts';
 import { useCanAct } from '#laboratory/context/page-context.tsx';
 import { MAIN_RUN, useRuns } from '#laboratory/state/runs.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { showTab, useUiStore } from '#laboratory/state/ui-store.ts';
 import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
 import { mergeText } from '../../classroom/client/shared-cart';
@@ -174,7 +175,8 @@ function ActiveCartControls({ live }: { readonly live: LiveClass }) {
       .finally(() => setHealing(false));
   };
   const showSiblings = () => {
-    useUiStore.getState().select({ selectedKey: CART_KEY, selectedRequest: undefined });
+    setKey(CART_KEY);
+    useUiStore.getState().select({ selectedRequest: undefined });
     showTab('versions');
   };
 

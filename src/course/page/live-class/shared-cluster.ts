@@ -4,8 +4,8 @@ import { replaceHash } from '#laboratory/browser/address.ts';
 import { currentNodes } from '#laboratory/context/nodes.ts';
 import { playbackOf, startPlaying } from '#laboratory/playback/store.ts';
 import { isResponsive } from '#laboratory/selectors/node-conditions.ts';
-import { selectKeyAndFillForm } from '#laboratory/state/clients.ts';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '#laboratory/state/runs.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { partitionSides } from '#laboratory/views/network/scene/partition-sides.ts';
 import { findSiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
@@ -98,7 +98,7 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   replaceHash('');
   const { goTo, select, choose } = useUiStore.getState();
   goTo('live');
-  selectKeyAndFillForm(CART_KEY);
+  setKey(CART_KEY);
   select({ selectedRequest: undefined });
   useClass.setState({ lastMerge: undefined });
   choose({ stage: 'ring', sideTab: 'story', promptDismissed: true });

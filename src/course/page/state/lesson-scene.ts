@@ -3,8 +3,10 @@
 import type { LabTime, RequestId } from '#base/ids.ts';
 import { type Mechanism, parseStage, STAGE_NAMES } from '#base/view-names.ts';
 import { DIAGRAM_PARTS, type DiagramPart } from '#laboratory/guidance/parts.ts';
-import { withKey, withoutResponses, withValue } from '#laboratory/state/client-form.ts';
+import { withoutResponses, withValue } from '#laboratory/state/client-form.ts';
 import { changeForm } from '#laboratory/state/clients.ts';
+import { lastKeyOf } from '#laboratory/state/runs.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import type { LessonPanel, LessonStage } from '../../lessons/lesson-schema';
@@ -58,10 +60,14 @@ export const highlightedFigure = ({ highlight, hide = [] }: Scene): Mechanism | 
  * Applies the scene's selection and view. Also fills the client forms, so that the student can continue from `time`.
  */
 export function showScene({ stage, tab, view, key, node, request }: Scene, run: Run, time: LabTime): void {
-  const selectedKey = key ?? keyOfRequest(run, request);
-  fillLessonForms(run, time, selectedKey);
+  // A step without a key draws none, and its form offers that of the last request.
+  const stepKey = key ?? keyOfRequest(run, request);
+  const offered = stepKey ?? lastKeyOf(run, time) ?? useUiStore.getState().selectedKey;
+  setKey(offered, stepKey === undefined ? 'default' : 'choice');
+  fillLessonForms(run, time, offered);
+
   const { select, choose } = useUiStore.getState();
-  select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
+  select({ selectedNode: node, selectedRequest: request, selectedMessage: undefined });
   // A phone fits only one panel, so show the second view there if the step is about the Merkle or storage tab.
   const needsTab = stage === 'ring' && view !== 'ring' && (tab === 'merkle' || tab === 'storage');
   choose({ stage: parseStage(stage) ?? 'ring', phoneTab: needsTab ? 'inspect' : 'ring', explained: undefined });
@@ -72,21 +78,19 @@ const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string
     .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []))
     .find((each) => each.request === request)?.key;
 
-/** Fills each client's form with `shownKey`, or else the last key requested by `time`, and that key's last value. */
-function fillLessonForms({ commands }: Run, time: LabTime, shownKey: string | undefined): void {
+/** Fills each client's form with the value that was last put under the key by `time`. */
+function fillLessonForms({ commands }: Run, time: LabTime, key: string): void {
   const requests = commands.flatMap(({ at, command }) =>
     command.kind === 'Request' ? { at, ...command.request } : [],
   );
   const sent = requests.filter(({ at }) => at <= time);
-  const key = shownKey ?? (sent.at(-1) ?? requests[0])?.key;
-  if (key === undefined) return;
   const puts = sent.flatMap((request) => (request.op === 'put' && request.key === key ? request : []));
   for (const client of useUiStore.getState().clients) {
     const value = (puts.findLast((put) => put.client === client) ?? puts.at(-1))?.value;
     const plain = value?.type === 'string' ? value.text : value?.type === 'json' ? value.json : undefined;
     changeForm(client, (before) => {
-      const form = withKey(withoutResponses(before), key);
-      return plain === undefined ? form : withValue(form, plain);
+      const form = withoutResponses(before);
+      return plain === undefined ? form : withValue(form, key, plain);
     });
   }
 }

@@ -75,10 +75,13 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
 
   let page = VISIBLE_PAGE;
   const send = (input: Input) => playback.dispatch(input);
-  let choices: Choices = { key: 'cart:alice', formKey: 'cart:alice', stage: page.stage };
+  let choices: Choices = { key: 'cart:alice', stage: page.stage };
   const choose = (changes: Partial<Choices>) => {
-    const { key, formKey, request, stage = choices.stage } = changes;
-    send({ kind: 'Choose', changes: { selectedKey: key, formKey, selectedRequest: request, stage } });
+    const { key, request, stage = choices.stage } = changes;
+    send({
+      kind: 'Choose',
+      changes: { ...(key !== undefined && { selectedKey: key }), selectedRequest: request, stage },
+    });
     choices = { ...choices, ...changes };
     page = { ...page, stage };
     send({ kind: 'Tick' });
@@ -99,7 +102,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
   const narrator = new Narrator(lab.trace, { announcesHints: true });
   const readStory = () => ({
     ...narrator.narrate({ key: choices.key, open: { stage: choices.stage } }),
-    following: { choices, followsKeys: true, isBranch: false },
+    following: { choices },
   });
   playback.setStory(readStory);
 
@@ -122,12 +125,6 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
   return {
     ...{ lab, playback, captions, pass, send, change, choose, shown, act },
     nowMs: clock.nowMs,
-    /** Begins the narration again, as on a page that opens with these choices. */
-    reopenWith(changes: Partial<Choices>) {
-      choices = { ...choices, ...changes };
-      playback.setStory(undefined);
-      playback.setStory(readStory);
-    },
     /** The input of the views' models in the live lab. */
     moment: (): Moment => ({
       ...{ trace: lab.trace, settings: lab.config, view: lab.trace.latest(), at: lab.now(), index: lab.trace.length },

@@ -11,6 +11,7 @@ import type { ConfigInput } from '../../context/page-context';
 import { elementsToSvg } from '../../image-export/element-to-svg';
 import { ResolveDialog } from '../../resolve/resolve-dialog';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
@@ -67,7 +68,7 @@ describe('the ring', () => {
       for (const size of WINDOW_ROOMS) {
         await mount(<WalkFigure />, { lab, size });
         for (const selectedKey of ['cart:alice', 'stock:lamp', 'order:1042', 'seat:14C']) {
-          useUiStore.getState().select({ selectedKey });
+          setKey(selectedKey);
           await expect.poll(() => texts('h2')).toEqual([`Where ${selectedKey} is stored`]);
 
           const about = `${selectedKey} in ${size}`;
@@ -107,7 +108,7 @@ describe('the ring', () => {
     const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
       (each) => stepsOf(each).length >= lab.config.n + skips,
     );
-    expect(key).toBeDefined();
+    assert(key !== undefined);
 
     for (const size of [...WINDOW_ROOMS, ...SMALL_ROOMS]) {
       await mount(<WalkFigure />, { lab, size, ui: { selectedKey: key } });
@@ -289,7 +290,7 @@ describe('the figures of data', () => {
   const inspections = () => expect.poll(() => all('[aria-busy=true]')).toEqual([]);
 
   /** Mounts both rows, and both figures in every room. */
-  async function mountAll(lab: ObservableLab, selectedKey: string | undefined, rooms = ROOMS): Promise<void> {
+  async function mountAll(lab: ObservableLab, selectedKey: string, rooms = ROOMS): Promise<void> {
     const strips = MECHANISMS.map(({ name, Figure, Row }) => (
       <div key={name} id={name} className="flex flex-col flex-wrap content-start bg-panel" style={{ height: 460 }}>
         <div

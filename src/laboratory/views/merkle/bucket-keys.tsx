@@ -13,7 +13,7 @@ import { Button } from '../../components/button';
 import { TableHead } from '../../components/table-head';
 import { useViewSelector, useViewSource } from '../../context/lab-context';
 import { vectorClockText } from '../../format/values';
-import { useUiStore } from '../../state/ui-store';
+import { setKey } from '../../state/selected-key';
 import { useSubject } from '../common/use-subject';
 import { NodeBox } from '../picture/node-box';
 import { moving } from '../picture/picture-motion';
@@ -216,12 +216,7 @@ export function DifferingKeys({ comparison: { pair, listed, counts } }: { readon
             <tr key={key}>
               <td>{bucket}</td>
               <td>
-                <Button
-                  translate="no"
-                  look="link"
-                  title={key}
-                  onClick={() => useUiStore.getState().select({ selectedKey: key })}
-                >
+                <Button translate="no" look="link" title={key} onClick={() => setKey(key)}>
                   {shortKey(key, names).text}
                 </Button>
               </td>

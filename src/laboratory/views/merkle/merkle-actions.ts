@@ -12,7 +12,7 @@ import { withoutPlayback } from '../../actions/sample-data';
 import { toast } from '../../browser/toast';
 import { playHistory } from '../../playback/replay';
 import { holdClock, playbackOf } from '../../playback/store';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { replicasOfRange, whyRoundCannotRun } from './merkle-text';
 import { skipToRepair } from './skip-to-repair';
@@ -88,7 +88,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
   toast.dismiss('partition'); // its advice is for the client form
   const update = lab.put(key, UPDATED_STOCK, { ...options, via: writers[0] ?? '' });
   await Promise.all([update, lab.runFor(lab.config.requestTimeoutMs)]); // until the coordinator stops trying the others
-  selectKeyAndFillForm(key);
+  setKey(key);
 }
 
 /** Reconnects the two replicas, skips ahead to the round that repairs their range, and plays that round live. */

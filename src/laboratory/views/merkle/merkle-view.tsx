@@ -31,7 +31,7 @@ const DETAILS: readonly DiagramPart[] = ['hash'];
 export function MerkleView() {
   const lab = useLab();
   const actions = useActions();
-  const selectedKey = useUiStore((ui) => ui.selectedKey);
+  const selectedKey = useUiStore((ui) => ui.narratedKey);
 
   // The choice is reset when the user selects another key or cluster.
   const [chosen, choose] = useNarratedChoice(

@@ -1,7 +1,7 @@
 // The model of the Messages view: a request's headline and its sequence diagram.
 import { shallow } from 'zustand/shallow';
 import { requestHeadline, requestHeadlineText } from '#simulator/trace/headlines/request-headline.ts';
-import { StoryEvents } from '#simulator/trace/log/story-events.ts';
+import { type StoryEvent, StoryEvents } from '#simulator/trace/log/story-events.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { RequestView } from '#simulator/trace/views/views.ts';
 import type { Moment } from '../common/moment';
@@ -10,10 +10,13 @@ import { briefSequence, storySequence, withSides } from './sequence-scope';
 
 /** How many of the latest beats can add background messages to the diagram. */
 const MAX_BEATS = 60;
+const NO_EVENTS: readonly StoryEvent[] = [];
 
 export interface MessagesModel {
   readonly request: RequestView | undefined;
   readonly headline: string;
+  /** Whether the trace no longer has the request's messages. */
+  readonly isDropped: boolean;
   readonly sequence: Sequence;
 }
 
@@ -26,7 +29,7 @@ export interface MessagesChoices {
 
 /** The work of the previous call, so that a moving playhead reads only new events and keeps an unchanged diagram. */
 export interface MessagesCache {
-  reader?: { readonly inputs: readonly unknown[]; readonly events: StoryEvents };
+  reader?: { readonly inputs: readonly unknown[]; readonly events: StoryEvents; readonly earlier: StoryEvents };
   diagram?: { readonly inputs: readonly unknown[]; readonly sequence: Sequence };
 }
 
@@ -45,8 +48,24 @@ export function messagesModel(
   const named = isBrief ? [request?.key ?? selection.key] : [request?.key, selection.key];
   const keys = [...new Set(named)].filter((key) => key !== undefined);
   if (cache.reader === undefined || !shallow(cache.reader.inputs, [trace, ...keys]))
-    cache.reader = { inputs: [trace, ...keys], events: new StoryEvents(trace, keys) };
-  const events = cache.reader.events.before(index);
+    cache.reader = {
+      inputs: [trace, ...keys],
+      events: new StoryEvents(trace, keys),
+      earlier: new StoryEvents(trace, keys),
+    };
+  const { events: reader, earlier } = cache.reader;
+
+  // The latest events do not reach back to a request that much traffic has followed, so it is read up to its close.
+  const readEvents = (): readonly StoryEvent[] => {
+    const latest = reader.before(index);
+    const [first] = latest;
+    if (request === undefined || (first !== undefined && first.event.at <= request.startedAt)) return latest;
+
+    const end = request.closedAt ?? request.answeredAt;
+    return end === undefined ? latest : earlier.before(Math.min(index, trace.indexAfter(end)));
+  };
+  const isDropped = request !== undefined && request.startedAt < trace.beginsAt;
+  const events = isDropped ? NO_EVENTS : readEvents();
 
   const buildSequence = (): Sequence => {
     const cited = {
@@ -64,5 +83,5 @@ export function messagesModel(
 
   const { sequence } = cache.diagram;
   const headline = outcome ?? (sequence.items.length === 0 ? 'No messages yet' : 'No recent request');
-  return { request, headline, sequence };
+  return { request, headline, isDropped, sequence };
 }

@@ -36,7 +36,12 @@ export function MessagesView() {
   const isBrief = useDetail(DETAILS).omitted.includes('earlier');
   const steps = useNarration((story) => story.steps);
   const [cache] = useState<MessagesCache>({});
-  const { request, headline, sequence: whole } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
+  const {
+    request,
+    headline,
+    isDropped,
+    sequence: whole,
+  } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
   const hidden = useHiddenParts();
   const sequence = useMemo(() => withoutHiddenParts(whole, hidden), [whole, hidden]);
   const [spacing, setSpacing] = useState<Spacing>('order');
@@ -44,6 +49,7 @@ export function MessagesView() {
   const hasControls = useShows('view-controls');
 
   const isEmpty = sequence.items.length === 0;
+  const invitation = isEmpty && hasControls && request === undefined && 'Put or get a key to see its messages here.';
   const options = (
     <>
       <SegmentedControl small label="Spacing" value={spacing} options={SPACINGS} onChange={setSpacing} />
@@ -57,7 +63,7 @@ export function MessagesView() {
     <ViewFrame
       name="messages"
       headline={headline}
-      detail={isEmpty && hasControls && request === undefined && 'Put or get a key to see its messages here.'}
+      detail={isDropped ? 'The trace no longer has the messages of this request.' : invitation}
       details="earlier requests, timeouts, hints and failure detection"
       footer={!isBrief && options}
       hasOwnScrolling={!isEmpty}

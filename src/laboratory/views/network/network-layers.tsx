@@ -7,7 +7,7 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useActions, useQuietView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';
 import { useScreen } from '../../screen/use-screen';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { usePointAt } from '../common/pointed-node';
 import { lightUpPointedVersions } from '../common/pointed-version';
@@ -153,7 +153,7 @@ function selectTarget(target: Target | undefined): void {
       select({ selectedNode: target.node });
       return;
     case 'key':
-      selectKeyAndFillForm(target.key);
+      setKey(target.key);
       choose({ explained: 'key' });
       return;
     case 'range':
@@ -161,11 +161,12 @@ function selectTarget(target: Target | undefined): void {
       return;
     case 'message': {
       const { id, key, request } = target.flight;
-      select({ selectedMessage: id, ...omitUndefined({ selectedKey: key, selectedRequest: request }) });
+      if (key !== undefined) setKey(key);
+      select({ selectedMessage: id, ...omitUndefined({ selectedRequest: request }) });
       return;
     }
     case 'slice':
-      if (target.slice.hottest !== undefined) selectKeyAndFillForm(target.slice.hottest);
+      if (target.slice.hottest !== undefined) setKey(target.slice.hottest);
       return;
     case 'link':
       return;

@@ -4,7 +4,7 @@ import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { isGeneratedKey } from '#simulator/trace/views/load-views.ts';
 import { useScreen } from '../../screen/use-screen';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import type { LayerProps } from '../network/cards/use-network';
 import { listStoredKeys } from '../network/scene/keys-held';
@@ -49,7 +49,7 @@ export function EnlargedRing({ frame: { stage }, scene, view }: Omit<LayerProps,
 
   const choose = (key: string) => {
     if (key === model.placement?.key) useUiStore.getState().choose({ explained: 'key' });
-    selectKeyAndFillForm(key);
+    setKey(key);
   };
 
   return (

@@ -1,7 +1,7 @@
 // The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
 import { ChevronDown } from 'lucide-react';
-import { useContext, useEffect, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
@@ -25,8 +25,9 @@ import { useNarration } from '../../context/use-narration';
 import { bytesText } from '../../format/numbers';
 import type { DiagramPart } from '../../guidance/parts';
 import type { ShownView } from '../../playback/view-source';
-import { MainDiagram, OnSlide, useScreen, useShows } from '../../screen/use-screen';
+import { MainDiagram, useScreen, useShows } from '../../screen/use-screen';
 import { storageNode } from '../../selectors/subject';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
 import { useDetail, ViewFrame } from '../common/view-frame';
@@ -60,16 +61,6 @@ export function StorageView() {
   const node = useViewSelector(({ view }) =>
     storageNode({ view, nodes, settings: config }, { node: displayed.node, key: selectedKey }, isGuided),
   );
-
-  // A key that is only on display does not choose the node, so the view opens with it selected.
-  const isOwnChoice = useShows('client-form') && !isGuided;
-  const isOnSlide = useContext(OnSlide);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: later captions must not change the node
-  useEffect(() => {
-    const isElsewhere = node !== undefined && replicas.length > 0 && !replicas.includes(node);
-    if (isOwnChoice && !isOnSlide && isElsewhere && displayed.node === undefined)
-      useUiStore.getState().select({ selectedKey: displayed.key });
-  }, []);
 
   return node && <NodeStorage {...{ node, nodes, replicas }} />;
 }
@@ -233,7 +224,8 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
   const offersFiltered = hasTables && steps.length > 0 && !steps.some(({ outcome }) => outcome === 'filtered');
   const sendGet = (key: string) => {
     onFollow('');
-    select({ selectedNode: node, selectedKey: key });
+    setKey(key);
+    select({ selectedNode: node });
     void readAtOnce(node, key);
   };
   const write = (goal: StorageGoal) => {

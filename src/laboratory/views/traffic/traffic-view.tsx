@@ -10,6 +10,7 @@ import { useViewControls } from '../../context/view-controls';
 import { OnSlide, useShows } from '../../screen/use-screen';
 import { datacenterNames } from '../../selectors/datacenters';
 import { COMPARE_ROUTE } from '../../state/routes';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';
 import { ViewFrame } from '../common/view-frame';
@@ -27,7 +28,11 @@ const SPANS = [
 ] as const;
 const INVITATION = 'Start traffic, then select a node on the small ring to crash it, or partition the network.';
 
-const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ selectedRequest: mark?.request });
+function selectMark(mark?: TrafficMark): void {
+  // The traffic is still narrated by its totals.
+  if (mark?.key !== undefined) setKey(mark.key, 'move');
+  useUiStore.getState().select({ selectedRequest: mark?.request });
+}
 
 const hasClosedLoop = ({ period: { conditions } }: Band): boolean =>
   conditions.load !== undefined && conditions.perSecond === undefined;

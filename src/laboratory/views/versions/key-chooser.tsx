@@ -8,7 +8,7 @@ import { Input } from '../../components/fields';
 import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';
 import { useView, useViewSelector } from '../../context/lab-context';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 
 const MAX_KEYS = 100;
 
@@ -52,7 +52,7 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
   const listed = keys.slice(0, MAX_KEYS);
 
   const choose = (key: string) => {
-    selectKeyAndFillForm(key);
+    setKey(key);
     onChosen();
   };
 

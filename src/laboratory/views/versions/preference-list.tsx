@@ -1,8 +1,10 @@
 // Shows a key's preference list and its first fallback nodes.
+
 import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import type { KeyModel } from './key-model';
 
@@ -13,7 +15,7 @@ export function PreferenceList({ model: { name, settings, ringChanges, home } }:
   const ring = ringOf(settings, ringChanges);
   const token = ring.tokenOf(name);
   const showKeyOnRing = () => {
-    select({ selectedKey: name });
+    setKey(name);
     choose({ explained: 'key', phoneTab: 'ring', stage: 'ring' });
   };
 

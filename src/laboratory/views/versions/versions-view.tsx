@@ -9,7 +9,8 @@ import { useCanAct } from '../../context/page-context';
 import { useViewControls } from '../../context/view-controls';
 import { clockText, durationText } from '../../format/numbers';
 import { useShows } from '../../screen/use-screen';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { openResolveDialog } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { useSubject } from '../common/use-subject';
 import { ViewFrame } from '../common/view-frame';
@@ -26,8 +27,8 @@ export function VersionsView() {
   return (
     <ViewFrame
       name="versions"
-      headline="No key has been written yet"
-      detail="Put a key to see its versions and which replicas hold them."
+      headline="No key is selected"
+      detail="Enter a key to see its versions and which replicas hold them."
       action={action}
     >
       <DynamoExampleButton />
@@ -87,13 +88,8 @@ function KeyVersions({ name }: { readonly name: string }) {
 
 function ResolveButton({ name }: { readonly name: string }) {
   const canAct = useCanAct();
-  const openDialog = () => {
-    const { select, choose } = useUiStore.getState();
-    select({ selectedKey: name });
-    choose({ dialog: 'resolve' });
-  };
   return (
-    <Button look="primary" disabled={!canAct} onClick={openDialog}>
+    <Button look="primary" disabled={!canAct} onClick={() => openResolveDialog({ key: name })}>
       Resolve…
     </Button>
   );
@@ -170,7 +166,7 @@ function useConflictAction(key: string) {
   const actions = useActions();
   const writeConflictingCarts = async () => {
     const [first = 'phone', second = first === 'laptop' ? 'phone' : 'laptop'] = useUiStore.getState().clients;
-    selectKeyAndFillForm(key);
+    setKey(key);
     const base = await actions.put(first, key, ['pen'], {});
     if (base?.context === undefined) return;
     const [via, otherVia = via] = base.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : []));

@@ -3,6 +3,7 @@ import { LabError } from '#base/lab-error.ts';
 
 export class AwaitedPromise<T> extends Promise<T> {
   private onAwait: (() => void) | undefined;
+  private source: Promise<T> | undefined;
 
   /** Promises derived with `then` are ordinary promises. */
   static override get [Symbol.species](): PromiseConstructor {
@@ -20,7 +21,13 @@ export class AwaitedPromise<T> extends Promise<T> {
       });
     });
     awaited.onAwait = onAwait;
+    awaited.source = source;
     return awaited;
+  }
+
+  /** Calls the listener when the result is there. This neither advances lab time nor handles a rejection. */
+  onSettled(listener: () => void): void {
+    this.source?.then(listener, listener);
   }
 
   // biome-ignore lint/suspicious/noThenProperty: this class overrides `then` to detect when it is awaited

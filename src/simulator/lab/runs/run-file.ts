@@ -68,13 +68,22 @@ export interface RunSelection {
   readonly fromStart?: true | undefined;
   /** The views that were open, oldest first. Without them, the whole run is shown in `stage`. */
   readonly views?: readonly ViewChange[] | undefined;
+  /** The keys that were on display, oldest first. Before the first of them, the key follows the captions. */
+  readonly keys?: readonly KeyChange[] | undefined;
 }
 
-/** A view that was open from `at` until the next change. */
-export interface ViewChange {
+/** A change of the screen, which lasts from `at` until the next one. */
+export interface RecordedChange {
   readonly at: LabTime;
   /** How many events of the time `at` came before the change. Default: 0. */
   readonly after?: number | undefined;
+}
+
+export interface KeyChange extends RecordedChange {
+  readonly key: string;
+}
+
+export interface ViewChange extends RecordedChange {
   readonly stage: string;
   /** Overview: the figure that was kept open. */
   readonly figure?: string | undefined;
@@ -90,15 +99,24 @@ export interface ViewChange {
 }
 
 const shownTime = z.int().min(0).transform(labTime);
-const shownKey = z.string().min(1).max(1024).optional();
+const keyName = z.string().min(1).max(1024);
+const shownKey = keyName.optional();
 const nodeName = z.string().min(1).max(32).transform(nodeId);
 const shownNode = nodeName.optional();
+
+const changeFields = { at: shownTime, after: z.int().min(0).optional() };
+const areInOrder = (changes: readonly RecordedChange[]): boolean =>
+  changes.every(({ at }, i) => at >= (changes[i - 1]?.at ?? 0));
+
+export const keyChangesSchema = z
+  .array(exactObject('field', { ...changeFields, key: keyName }), 'must be a list')
+  .max(MAX_VIEW_CHANGES, `must have at most ${MAX_VIEW_CHANGES} keys`)
+  .refine(areInOrder, 'must be in order of time');
 
 export const viewChangesSchema = z
   .array(
     exactObject('field', {
-      at: shownTime,
-      after: z.int().min(0).optional(),
+      ...changeFields,
       stage: z.string().max(20),
       figure: z.string().max(20).optional(),
       node: shownNode,
@@ -111,7 +129,7 @@ export const viewChangesSchema = z
   )
   .min(1, 'must have at least one view')
   .max(MAX_VIEW_CHANGES, `must have at most ${MAX_VIEW_CHANGES} views`)
-  .refine((views) => views.every(({ at }, i) => at >= (views[i - 1]?.at ?? 0)), 'must be in order of time');
+  .refine(areInOrder, 'must be in order of time');
 
 const shownSchema = exactObject('field', {
   at: shownTime.optional(),
@@ -124,6 +142,7 @@ const shownSchema = exactObject('field', {
   figure: z.string().max(20).optional(),
   fromStart: z.literal(true).optional(),
   views: viewChangesSchema.optional(),
+  keys: keyChangesSchema.optional(),
 });
 
 /** Earlier releases could name a view in `tab`, which they showed beside the ring. Traffic was called `load`. */

@@ -1,6 +1,7 @@
 // Projects the lifecycle of each client request, and its exchanges with the replicas. An acknowledgement counts when
 // the coordinator receives it (ReplicaAnswered), not when it is sent.
 
+import { dropOldest } from '#base/collections.ts';
 import { type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { versionId } from '../events/causality';
@@ -9,6 +10,7 @@ import { isOverwrite } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { rejectionOf } from '../facts/rejection';
 import { isBeyondReach } from '../facts/write-fate';
+import { isSampleRequest } from '../story/sample-writes';
 import { setBounded } from '../views/bounded';
 import type { ClientEntry, ClusterView, Exchange, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
@@ -17,20 +19,24 @@ import type { Projection } from './projection';
 import { endedRecord } from './records';
 
 export const MAX_REQUESTS = 500;
+/** This many of them are the user's latest, however much traffic has followed. */
+const MAX_OWN_REQUESTS = 100;
 const MAX_CLIENT_ENTRIES = 32;
 
 export interface RequestsState {
   readonly recent: Map<RequestId, RequestView>;
   readonly exchanges: Map<RequestId, readonly Exchange[]>;
+  readonly own: Set<RequestId>;
   readonly known: ClientContexts;
   readonly entries: Map<string, ClientEntry>;
 }
 
 export const requestsProjection: Projection<RequestsState> = {
-  initial: () => ({ recent: new Map(), exchanges: new Map(), known: new Map(), entries: new Map() }),
-  copy: ({ recent, exchanges, known, entries }) => ({
+  initial: () => ({ recent: new Map(), exchanges: new Map(), own: new Set(), known: new Map(), entries: new Map() }),
+  copy: ({ recent, exchanges, own, known, entries }) => ({
     recent: new Map(recent),
     exchanges: new Map(exchanges),
+    own: new Set(own),
     known: new Map(known),
     entries: new Map(entries),
   }),
@@ -42,7 +48,8 @@ export const requestsProjection: Projection<RequestsState> = {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) {
-      setBounded(state.recent, started.request, started, MAX_REQUESTS);
+      recordOwner(state, started);
+      setAndEvict(state.recent, started.request, started, state.own);
       recordEntry(state, started, whole.cluster.session);
     }
     if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
@@ -60,7 +67,25 @@ export const requestsProjection: Projection<RequestsState> = {
 
 const NO_EXCHANGES: readonly Exchange[] = [];
 
-function recordExchanges({ exchanges }: RequestsState, event: LabEvent, whole: ClusterView): void {
+function recordOwner({ own }: RequestsState, started: RequestView): void {
+  if (isLoadRequest(started.request) || isSampleRequest(started)) return;
+
+  own.add(started.request);
+  dropOldest(own, MAX_OWN_REQUESTS);
+}
+
+function oldestOther(requests: ReadonlyMap<RequestId, unknown>, own: ReadonlySet<RequestId>): RequestId | undefined {
+  for (const request of requests.keys()) if (!own.has(request)) return request;
+  return undefined;
+}
+
+function setAndEvict<Value>(map: Map<RequestId, Value>, request: RequestId, value: Value, own: ReadonlySet<RequestId>) {
+  map.set(request, value);
+  const evicted = map.size > MAX_REQUESTS ? oldestOther(map, own) : undefined;
+  if (evicted !== undefined) map.delete(evicted);
+}
+
+function recordExchanges({ exchanges, own }: RequestsState, event: LabEvent, whole: ClusterView): void {
   switch (event.kind) {
     case 'NodeKilled':
     case 'NodeCrashed':
@@ -84,7 +109,7 @@ function recordExchanges({ exchanges }: RequestsState, event: LabEvent, whole: C
 
       const before = exchanges.get(event.request) ?? NO_EXCHANGES;
       const after = afterRequestEvent(before, event, whole);
-      if (after !== before) setBounded(exchanges, event.request, after, MAX_REQUESTS);
+      if (after !== before) setAndEvict(exchanges, event.request, after, own);
     }
   }
 }
@@ -145,7 +170,7 @@ function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | 
     };
   }
   if (event.kind !== 'RequestAnswered' || event.node !== LAB || state.recent.has(event.request)) return undefined;
-  const oldest = state.recent.keys().next().value;
+  const oldest = oldestOther(state.recent, state.own);
   if (state.recent.size >= MAX_REQUESTS && oldest !== undefined && isEarlierRequest(event.request, oldest)) {
     return undefined;
   }

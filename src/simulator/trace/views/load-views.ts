@@ -43,3 +43,5 @@ export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === und
 /** Whether the key has the form of a load's keys: its prefix and a number. */
 export const isGeneratedKey = ({ all }: LoadsView, key: string): boolean =>
   [...all.values()].some(({ plan: { prefix } }) => key.startsWith(prefix) && /^\d+$/.test(key.slice(prefix.length)));
+
+export const firstKeyOfLoad = ({ prefix }: { readonly prefix: string }): string => `${prefix}1`;

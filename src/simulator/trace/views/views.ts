@@ -224,10 +224,12 @@ export type ClientContextView = Pick<RequestView, 'request' | 'op' | 'context' |
 };
 
 export interface RequestsView {
-  /** The last 500 requests, oldest first. */
+  /** Up to 500 requests, oldest first: those in `own`, and the latest others. */
   readonly recent: ReadonlyMap<RequestId, RequestView>;
-  /** The exchanges of the last 500 requests with their replicas, each request's in the order of their latest change. */
+  /** The exchanges of such requests with their replicas, each request's in the order of their latest change. */
   readonly exchanges: ReadonlyMap<RequestId, readonly Exchange[]>;
+  /** The latest 100 requests that are neither traffic nor sample writes. */
+  readonly own: ReadonlySet<RequestId>;
   /** The last response that carried a context, per client and key. Use `lastResponseOf` to look one up. */
   readonly known: ReadonlyMap<string, ClientContextView>;
   /** Where each named client enters the cluster, in the order of their first requests. Traffic does not evict these. */

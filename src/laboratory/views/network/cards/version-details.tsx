@@ -7,8 +7,9 @@ import { useLab, useView } from '#laboratory/context/lab-context.tsx';
 import { clockText } from '#laboratory/format/numbers.ts';
 import { parseValueInput, vectorClockText } from '#laboratory/format/values.ts';
 import { useShows } from '#laboratory/screen/use-screen.ts';
-import { inputOf, withDraft, withKey } from '#laboratory/state/client-form.ts';
+import { inputOf, withDraft } from '#laboratory/state/client-form.ts';
 import { changeForm } from '#laboratory/state/clients.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ValueSummary } from '#simulator/trace/events/event.ts';
 import { routeText } from '#simulator/trace/text/version-names.ts';
@@ -34,7 +35,8 @@ export function VersionDetails({ keyName, id, isPlain, onCopied }: VersionDetail
     const { client } = useUiStore.getState();
     if (!read.ok) return;
 
-    changeForm(client, (form) => withDraft(withKey(form, keyName), keyName, { ...inputOf(read.value), typed: true }));
+    setKey(keyName);
+    changeForm(client, (form) => withDraft(form, keyName, { ...inputOf(read.value), typed: true }));
     announce(`The form has the value of ${version.label}.`, 'notice');
     onCopied();
   };

@@ -147,12 +147,13 @@ function useDockings(layer: LayerProps, { clients, resting }: Pick<Annotations, 
     const entered = client?.node ?? entry?.via;
     if (!hasForm || !ui.clients.includes(name) || (!live && entered !== undefined)) return entered;
 
-    const { key, repluggedAfter } = formOf(ui, name);
+    const { repluggedAfter } = formOf(ui, name);
     const plug = plugOf(ui, name, view);
     const isReplugged =
       entry !== undefined && repluggedAfter === entry.request && (client?.id ?? entry.request) === entry.request;
     if (plug.kind === 'auto') return entered ?? layer.scene.selectedKey?.replicas.home[0];
-    if (plug.kind === 'region') return (isReplugged ? undefined : entered) ?? entryNode(lab, plug, key || ' ');
+    if (plug.kind === 'region')
+      return (isReplugged ? undefined : entered) ?? entryNode(lab, plug, ui.selectedKey || ' ');
     // A large cluster has cards only for the nodes of the key and its request.
     if (!layer.network.slots.has(plug.node)) return isReplugged ? undefined : entered;
     return (client?.isCurrent && !isReplugged) || avoidedNode(ui, name, view) !== undefined ? entered : plug.node;

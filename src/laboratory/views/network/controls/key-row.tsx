@@ -3,7 +3,7 @@ import { ChevronDown, ClockAlert, Split } from 'lucide-react';
 import { announce } from '#laboratory/announcer/announcer.ts';
 import { Menu } from '#laboratory/components/menu.tsx';
 import { MenuItem } from '#laboratory/components/menu-item.tsx';
-import { selectKeyAndFillForm } from '#laboratory/state/clients.ts';
+import { setKey } from '#laboratory/state/selected-key.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type KeyMark, markOfKey, recentKeys } from '../scene/recent-keys';
@@ -32,7 +32,7 @@ const describeKey = (key: string, mark: KeyMark | undefined): string =>
   mark === undefined ? key : `${key}, which ${MARKS[mark].text}`;
 
 function choose(key: string, mark: KeyMark | undefined): void {
-  selectKeyAndFillForm(key);
+  setKey(key);
   announce(`The picture and the form have the key ${describeKey(key, mark)}.`, 'notice');
 }
 

@@ -133,15 +133,15 @@ export function useNetworkFrame(
   const { hasStage: wantsLargeRing, isSubject, hidesBand, isWalk } = useLargeRing(isEnlarged, isCompact);
   const canShrink = guide === undefined || !isSubject || isEnlarged === true;
 
-  const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
+  const hasValue = useUiStore((ui) => view.versions.has(ui.selectedKey));
 
-  // A request, or a key that the user selects while the captions rest, takes the picture back.
-  const isAboutRing = ringBeat !== undefined || (!hasSelection && beat?.request === undefined);
+  // A request, or a stored key while the captions rest, takes the picture back.
+  const isAboutRing = ringBeat !== undefined || (!hasValue && beat?.request === undefined);
   const isPlainRing = !isLarge && !isAtTokens && facts.ring.slotOf === undefined && datacenters.length === 0;
   const canShowJoin = guide === undefined && isSubject && isAboutRing && isPlainRing && wantsLargeRing;
   const joining = canShowJoin ? joiningNode(view, ringBeat) : undefined;
 
-  const isOnlyRingChange = joining !== undefined || (guide === undefined && isSubject && !hasSelection);
+  const isOnlyRingChange = joining !== undefined || (guide === undefined && isSubject && !hasValue);
 
   const keepsToolbar = useShows('small-ring-toolbar');
   const isOnSlide = useContext(OnSlide);

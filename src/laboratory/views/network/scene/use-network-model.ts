@@ -14,7 +14,7 @@ export function useNetworkModel(view: ClusterView) {
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const stepFrom = useScreen(({ guide }) => guide && (guide.from ?? 0));
   const showsUserText = useShows('user-text');
-  const isNamed = useUiStore((ui) => showsUserText || ui.selectedKey === selection.key);
+  const isNamed = useUiStore((ui) => showsUserText || ui.keyCause !== 'move');
 
   const requests = networkModel({ view, selection, caption: beat }, { selectedRequest, stepFrom });
   return { key: selection.key, isNamed, beat, ...requests };
