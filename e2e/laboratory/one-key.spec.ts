@@ -112,6 +112,7 @@ async function playSeed(first: Page, seed: number): Promise<void> {
       await expect(page.getByText(/^Undone: /)).toBeVisible();
     },
     resize: keeping(async () => {
+      await backToNow(page); // in history, a phone has no form
       const before = await keysOnScreen(page);
       await page.setViewportSize({ width: 390, height: 700 });
       await expect(page.getByRole('region', { name: 'Story' })).toBeHidden();
