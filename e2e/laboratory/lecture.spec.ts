@@ -330,8 +330,9 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await showTab(page, 'Merkle');
   await expect(headline).toContainText('The roots match');
   await showTab(page, 'Gossip');
-  await page.getByLabel('Observed node').selectOption('n3');
+  await page.locator('[data-observer=n3][data-subject=n3]').click();
   await expect(caption).toContainText('n3 raises its heartbeat');
+  await page.getByRole('button', { name: 'Stop following' }).click();
 
   await showTab(page, 'Overview');
   await expect(networkNode(page, 'n3')).toBeVisible();

@@ -225,6 +225,7 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await showDetails(page);
   await inPage(page, (lab) => lab.runFor(2000));
   await page.locator('[data-observer=n1][data-subject=n3]').press('Enter');
+  await page.getByRole('button', { name: 'Stop following' }).press('Enter');
   await page.getByRole('button', { name: 'Crash n3 and watch' }).click();
   await expect(page.getByRole('heading', { name: 'n3 is down, but no peer suspects it yet' })).toBeVisible();
   await inPage(page, (lab) => lab.runFor(2000));

@@ -1,9 +1,9 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
 
-import { labTime } from '#base/ids.ts';
+import { labTime, type NodeId, usFromMs } from '#base/ids.ts';
 import type { ObservableLab, Speed } from '#simulator/lab/api/lab-api.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
-import type { Beat } from '#simulator/trace/story/beat.ts';
+import { type Beat, trailOf } from '#simulator/trace/story/beat.ts';
 import { toast, withErrorToast } from '../browser/toast';
 import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';
@@ -40,12 +40,14 @@ export function playbackActions(lab: ObservableLab) {
     if (hasSummary && direction === 1) return true;
     if (hasSummary) playback.dispatch({ kind: 'Tick' }); // the story can lag behind a clock that is not paced
     const beats = playback.state.story?.beats ?? [];
-    const beat = hasSummary ? beats.at(-1) : neighbour(beats, playback.state.caption.current, direction);
+    const { current } = playback.state.caption;
+    const beat = hasSummary ? beats.at(-1) : neighbour(beats, current, direction);
+    if (direction === 1 && beat === undefined && useReplay.getState() === undefined) continueGossip(lab, current);
     if (direction === 1 && currentViewPosition() === 'live') await showNextCaption(lab);
     else if (beat === undefined && direction === -1) toast('This is the start of the story.', { id: PAUSED_TOAST });
     else {
       pause();
-      if (beat === undefined) goTo('live');
+      if (beat === undefined || (beat === beats.at(-1) && isFreshTrailEnd(lab, beat))) goTo('live');
       else goToBeat(lab, beat);
     }
     return true;
@@ -119,6 +121,38 @@ export function playbackActions(lab: ObservableLab) {
     playFromStart: () => seekToStart(true),
   };
   return actions;
+}
+
+const endsTrail = ({ subject }: Beat): boolean => subject?.view === 'gossip' && subject.isLast === true;
+
+/** A click on a counter has rewound the run by a moment. The trail then ends in the present, where links can be cut. */
+const isFreshTrailEnd = (lab: ObservableLab, beat: Beat): boolean =>
+  endsTrail(beat) && lab.now() - beat.at < 2 * usFromMs(lab.config.gossipIntervalMs);
+
+/** Returns the node whose next heartbeat continues the story, if it has no failure to detect. */
+function nextHeartbeatAfter(lab: ObservableLab, last: Beat): NodeId | undefined {
+  const { nodes, links } = lab.trace.latest();
+  const trail = trailOf(last);
+  if ([...nodes.values()].some(({ state, paused }) => state !== 'live' || paused)) return undefined;
+  if (trail !== undefined) return endsTrail(last) && trail.unreached.length === 0 ? trail.node : undefined;
+  return last.statement.kind === 'gossip-merged' && last.kind === 'gossip-continues' && links.cut.size === 0
+    ? last.statement.from
+    : undefined;
+}
+
+/** After the last caption about gossip, Next goes on with the same heartbeat or the next, in place of skipping rounds. */
+function continueGossip(lab: ObservableLab, last: Beat | undefined): void {
+  const { goTo, select, choose } = useUiStore.getState();
+  if (last?.topic !== 'gossip') return;
+
+  const node = nextHeartbeatAfter(lab, last);
+  if (trailOf(last) === undefined && node === undefined) return;
+
+  playbackOf(lab).dispatch({ kind: 'Pause' });
+  goTo('live');
+  if (node === undefined) return;
+  select({ selectedNode: node });
+  choose({ gossip: { node, since: labTime(lab.now() + 1) } });
 }
 
 /** Moves the playhead to a still of the beat, with its messages on their way. */

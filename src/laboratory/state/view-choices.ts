@@ -1,5 +1,5 @@
 // What the user has chosen inside the Gossip and Merkle views. Like the selection, it decides what the story narrates.
-import type { NodeId } from '#base/ids.ts';
+import type { LabTime, NodeId } from '#base/ids.ts';
 
 /** Omitted fields are chosen automatically. */
 export interface MerkleChoice {
@@ -12,8 +12,17 @@ export interface MerkleChoice {
 
 export const NOW = 'now';
 
+export interface GossipChoice {
+  /** An entry of a membership table: what `peer` knows of `node`. It applies while `node` is selected. */
+  readonly node?: NodeId;
+  readonly peer?: NodeId;
+  /** The first heartbeat that `node` raises from this time on is followed. */
+  readonly since?: LabTime | undefined;
+  /** The heartbeats up to this time are no longer followed. */
+  readonly stoppedAt?: LabTime;
+}
+
 export interface ViewChoices {
-  /** An entry of a membership table: what `peer` knows of `node`. */
-  readonly gossip?: { readonly node: NodeId; readonly peer: NodeId } | undefined;
+  readonly gossip?: GossipChoice | undefined;
   readonly merkle?: MerkleChoice | undefined;
 }

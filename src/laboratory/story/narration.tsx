@@ -117,7 +117,7 @@ function connect(lab: ObservableLab): () => void {
 }
 
 function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording | undefined): StoryView {
-  const { selectedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched } = useUiStore.getState();
+  const { selectedKey: key, selectedNode: node, showsEveryStep, showsDetails, watched, gossip } = useUiStore.getState();
   if (watched !== undefined) {
     const { beats } = watched;
     const lists = { beats, steps: beats, outline: beats, length: lab.trace.length };
@@ -132,7 +132,7 @@ function readStory(lab: ObservableLab, narrator: Narrator, recording: Recording 
   }
 
   const omits = useGuidance.getState().task?.omits;
-  return narrator.narrate({ key, open, recording, isGuided, showsEveryStep, showsDetails, omits });
+  return narrator.narrate({ key, open, recording, isGuided, showsEveryStep, showsDetails, omits, gossip });
 }
 
 /** Prepares the next recorded view that inspects nodes. The open view first gets time to take what was prepared for it. */

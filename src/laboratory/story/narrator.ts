@@ -7,11 +7,14 @@ import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { Beat, BeatClass } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
+import { HeartbeatStory } from '#simulator/trace/story/heartbeat-beats.ts';
 import type { Story, StoryFocus } from '#simulator/trace/story/story.ts';
 import type { StoryView } from '../playback/playback';
+import type { GossipChoice } from '../state/view-choices';
 import type { CompactionLoader } from '../views/storage/compaction-loader';
 import { isDrawnIn, rulesOf, subjectOfCaption } from '../views/view-table';
 import { captionsOf, type Depth, withTrafficTotals } from './captions';
+import { withFollowedHeartbeat } from './followed-heartbeat';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
 import { captionsAsShown, type Recording, viewOfBeat } from './recorded-views';
@@ -44,6 +47,7 @@ export interface StoryChoice {
   /** With Details, a view can draw more kinds of caption. */
   readonly showsDetails?: boolean | undefined;
   readonly omits?: readonly BeatClass[] | undefined;
+  readonly gossip?: GossipChoice | undefined;
 }
 
 /** Returns a function that computes its value again only if one of the inputs has changed. */
@@ -58,11 +62,16 @@ function remembered<T>(): (inputs: readonly unknown[], compute: (previous: T | u
 const rememberedBeats = () => remembered<readonly CaptionedBeat[]>();
 const byDepth = () => ({ 'key-moments': rememberedBeats(), 'every-step': rememberedBeats() });
 
+/** A heartbeat is followed only while its node is selected. */
+const gossipChoiceOf = ({ gossip, open }: StoryChoice): GossipChoice | undefined =>
+  gossip?.since === undefined || gossip.node === open?.node ? gossip : undefined;
+
 export class Narrator {
   private readonly reader: StoryReader;
   private readonly cache = {
     finished: remembered<void>(),
     framing: remembered<object>(),
+    heartbeat: remembered<HeartbeatStory | undefined>(),
     beats: rememberedBeats(),
     outline: rememberedBeats(),
     captions: byDepth(),
@@ -91,7 +100,10 @@ export class Narrator {
       outline: this.beats(story, choice, {}, cache.outline),
       length: this.trace.length,
       source: story,
-      framing: cache.framing([focus.view, focus.node, showsEveryStep, showsDetails], () => ({})),
+      framing: cache.framing(
+        [focus.view, focus.node, showsEveryStep, showsDetails, gossipChoiceOf(choice)],
+        () => ({}),
+      ),
       isWatched: false,
       views: { rulesOf, subjectOfCaption },
     };
@@ -143,12 +155,24 @@ export class Narrator {
     });
   }
 
+  private heartbeatStory(story: Story, { node, since }: GossipChoice): HeartbeatStory | undefined {
+    return this.cache.heartbeat([story, node, since], () =>
+      node === undefined || since === undefined ? undefined : new HeartbeatStory(this.trace, { node, since }),
+    );
+  }
+
   /** Beats whose events were dropped are left out. */
-  private beats(story: Story, { omits }: StoryChoice, focus: StoryFocus, remember = this.cache.beats) {
+  private beats(story: Story, choice: StoryChoice, focus: StoryFocus, remember = this.cache.beats) {
     const { firstIndex } = this.trace;
-    return remember([story, story.revision, focus.view, focus.node, firstIndex, omits], (previous) => {
+    const { omits } = choice;
+    const gossip = focus.view === 'gossip' ? gossipChoiceOf(choice) : undefined;
+    const followed = gossip && this.heartbeatStory(story, gossip)?.beats();
+
+    const inputs = [story, story.revision, focus.view, focus.node, firstIndex, omits, gossip, followed];
+    return remember(inputs, (previous) => {
       const isOmitted = ({ topic, statement }: Beat) => omits?.includes(topic) || omits?.includes(statement.kind);
-      const beats = story.beats(focus).filter((beat) => beat.index > firstIndex && !isOmitted(beat));
+      const all = gossip ? withFollowedHeartbeat(story.beats(focus), followed ?? [], gossip) : story.beats(focus);
+      const beats = all.filter((beat) => beat.index > firstIndex && !isOmitted(beat));
       return previous !== undefined && shallow(previous, beats) ? previous : beats;
     });
   }

@@ -1,5 +1,6 @@
 // Marks the captions of a kind that the run has already had, which play faster. The marks depend only on the run, so a
 // link plays alike for every viewer.
+import { trailOf } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { isAboutConcurrentWrites, isBadNews } from '#simulator/trace/story/step-kinds.ts';
 
@@ -19,7 +20,7 @@ export function withRepeats(captions: readonly CaptionedBeat[]): readonly Captio
 
   return captions.map((caption) => {
     if (caption.kind === 'reloaded') seen.clear();
-    if (needsFullTime(caption)) return caption;
+    if (needsFullTime(caption) || trailOf(caption) !== undefined) return caption;
 
     const kinds = kindsOf(caption);
     const isRepeat = kinds.every((kind) => seen.has(kind));

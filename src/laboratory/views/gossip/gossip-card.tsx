@@ -1,6 +1,7 @@
 // A node's card in the Gossip view: its membership table, and how long the node in question has been silent.
 
 import { type NodeId, usFromMs } from '#base/ids.ts';
+import { type HeartbeatTrail, hasReached } from '#simulator/trace/facts/heartbeat-trail.ts';
 import { type Focus, type GossipState, lastSuspicion } from '#simulator/trace/headlines/gossip-focus.ts';
 import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
 import type { MemberStatusView } from '#simulator/trace/views/views.ts';
@@ -9,9 +10,11 @@ import { isIsolated, isResponsive } from '../../selectors/node-conditions';
 import type { Box } from '../picture/geometry/label-placement';
 import { NodeBox } from '../picture/node-box';
 import { inBox } from '../picture/picture';
+import { estimateWidth, FONT } from '../picture/picture-layout';
 import { entryOf, MembershipEntry, silencePercent } from './membership-entry';
 import { LARGE_CELL_WIDTH, MAX_TABLE_COLUMNS } from './network-layout';
 import type { ShownGossip } from './shown-gossip';
+import { arrivalTexts } from './trail-text';
 
 interface GossipCardProps {
   readonly node: NodeId;
@@ -21,6 +24,7 @@ interface GossipCardProps {
   readonly subject: NodeId;
   /** The entries that the drawn round changed. */
   readonly changed: ReadonlySet<NodeId>;
+  readonly trail: HeartbeatTrail | undefined;
   readonly isActing: boolean;
   /** Whether every entry shows its silence, and not only the subject's. */
   readonly hasAllBars: boolean;
@@ -35,9 +39,12 @@ const VERDICT_WIDTH = 180;
 /** In a narrower card, only the entry shows a verdict, and the silence does not name the node in question. */
 const NARROW_WIDTH = 150;
 
+/** The room that a card's padding and the gap after its name take from its note. */
+const NOTE_MARGIN = 30;
+
 const BARS = { up: 'bg-ink-2/35', suspected: 'bg-warn/30', down: 'bg-bad/25' };
 
-export function GossipCard({ node, state, box, subject, changed, isActing, hasAllBars }: GossipCardProps) {
+export function GossipCard({ node, state, box, subject, changed, trail, isActing, hasAllBars }: GossipCardProps) {
   const { view, nodes } = state;
   const own = view.nodes.get(node);
   const entries = view.membership.get(node);
@@ -59,6 +66,10 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
   const belief = node === subject ? undefined : entries?.get(subject);
   const condition = own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
   const verdict = belief && verdictText(state, { subject, observer: node }, belief, box.width);
+  const isReached = trail !== undefined && hasReached(trail, node);
+  const noteWidth = box.width - NOTE_MARGIN - estimateWidth(node, FONT.large);
+  const arrival = trail && arrivalTexts(trail, node).find((text) => estimateWidth(text, FONT.small) <= noteWidth);
+  const note = arrival ?? verdict;
 
   // Once the node in question has failed or is doubted, its entry stands out from the rest of the table.
   const isSpotlit =
@@ -72,9 +83,9 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
         condition ? (
           <b className="text-warn">{condition}</b>
         ) : (
-          verdict && (
-            <b title={verdict} className="block truncate font-semibold text-ink">
-              {verdict}
+          note && (
+            <b title={note} className={`block truncate font-semibold ${isReached ? 'text-accent' : 'text-ink'}`}>
+              {note}
             </b>
           )
         )
@@ -91,6 +102,7 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
             name={peer}
             isInQuestion={peer === subject}
             isChanged={changed.has(peer)}
+            isFilled={isReached && peer === subject}
             isFaded={isSpotlit && peer !== subject}
             className={`${isSpotlit && peer === subject ? 'flex-2 text-[1.2em]' : 'flex-1'} ${shape}`}
           />

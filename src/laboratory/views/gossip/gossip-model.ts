@@ -1,7 +1,9 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
 
+import type { HeartbeatTrail } from '#simulator/trace/facts/heartbeat-trail.ts';
 import { type Focus, type GossipState, gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
 import { type GossipHeadline, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
+import { type Beat, trailOf } from '#simulator/trace/story/beat.ts';
 import type { DiagramPart } from '../../guidance/parts';
 import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
 import type { ViewChoices } from '../../state/view-choices';
@@ -14,6 +16,8 @@ export interface GossipChoices {
   /** Whose rounds are drawn. A lesson draws any node's, and the matrix none. */
   readonly rounds?: 'selected' | 'any' | 'none';
   readonly hidden?: readonly DiagramPart[];
+  /** The story's captions. A trail stays through those that are about neither gossip nor a fault. */
+  readonly captions?: readonly Beat[];
 }
 
 export interface GossipModel {
@@ -23,20 +27,31 @@ export interface GossipModel {
   readonly focus: Focus;
   readonly headline: GossipHeadline;
   readonly round: Round | undefined;
+  /** The followed heartbeat, which takes the place of the round. */
+  readonly trail: HeartbeatTrail | undefined;
+}
+
+const DRAWN_TOPICS: readonly Beat['topic'][] = ['gossip', 'failure-detection', 'fault'];
+
+function trailAt({ caption, index }: Moment, captions: readonly Beat[]): HeartbeatTrail | undefined {
+  if (caption !== undefined && DRAWN_TOPICS.includes(caption.topic)) return trailOf(caption);
+  return trailOf(captions.findLast((beat) => beat.index <= index && DRAWN_TOPICS.includes(beat.topic)));
 }
 
 /** Returns undefined for a cluster without nodes. */
 export function gossipModel(
   moment: Moment,
-  { entry, rounds = 'selected', hidden = [] }: GossipChoices = {},
+  { entry, rounds = 'selected', hidden = [], captions = [] }: GossipChoices = {},
 ): GossipModel | undefined {
   const { trace, view, at, index, settings, selection, caption } = moment;
   const { node, peer = entry?.node === node ? entry?.peer : undefined } = selection;
   const state = { view, at, nodes: gossipingNodes(moment), settings };
-  const focus = gossipSubject(state, { node, peer }, caption);
+  const trail = trailAt(moment, captions);
+  const focus = gossipSubject(state, { node: trail?.node ?? node, peer }, caption);
   if (focus === undefined) return undefined;
 
-  const recent = rounds === 'none' ? [] : recentRounds(trace, lastRoundIndex(trace, index, caption));
+  const recent =
+    rounds === 'none' || trail !== undefined ? [] : recentRounds(trace, lastRoundIndex(trace, index, caption));
   const sender = rounds === 'selected' ? gossipSender(view, selection, caption) : undefined;
   const round = roundToShow(roundsOf(recent, sender), caption?.messages ?? []);
   const shown = shownGossipOf(state, hidden);
@@ -46,5 +61,6 @@ export function gossipModel(
     focus,
     headline: gossipHeadline(state, focus),
     round: round && shown.showsRound(round) ? round : undefined,
+    trail,
   };
 }

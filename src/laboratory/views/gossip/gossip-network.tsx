@@ -4,6 +4,7 @@ import { memo, useCallback } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
+import type { HeartbeatTrail } from '#simulator/trace/facts/heartbeat-trail.ts';
 import { type Sides, sidesOf } from '#simulator/trace/facts/partition.ts';
 import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 import type { Size } from '../../browser/use-size';
@@ -19,6 +20,7 @@ import { changedAt } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { RoundMessages } from './round-messages';
 import type { ShownGossip } from './shown-gossip';
+import { TrailArrows } from './trail-arrows';
 import { useGossipGestures } from './use-gossip-gestures';
 
 interface GossipNetworkProps {
@@ -26,6 +28,7 @@ interface GossipNetworkProps {
   /** The node in question. */
   readonly subject: NodeId;
   readonly round: Round | undefined;
+  readonly trail: HeartbeatTrail | undefined;
   /** Whether a line below the cards says who confirmed a verdict. */
   readonly hasVerdict: boolean;
   readonly hasAllBars: boolean;
@@ -37,7 +40,8 @@ interface GossipNetworkProps {
 /** In px. */
 const VERDICT_HEIGHT = 22;
 
-export function GossipNetwork({ state, subject, round, hasVerdict, hasAllBars, room, whole }: GossipNetworkProps) {
+export function GossipNetwork(props: GossipNetworkProps) {
+  const { state, subject, round, trail, hasVerdict, hasAllBars, room, whole } = props;
   const { view, nodes } = state;
 
   const beat = useCaptionBeat();
@@ -72,7 +76,7 @@ export function GossipNetwork({ state, subject, round, hasVerdict, hasAllBars, r
         {[...layout.cards].map(([node, box]) => (
           <GossipCard
             key={node}
-            {...{ node, box, state, subject, hasAllBars }}
+            {...{ node, box, state, subject, trail, hasAllBars }}
             changed={changedAt(node, round, view)}
             isActing={node === actor}
           />
@@ -85,6 +89,7 @@ export function GossipNetwork({ state, subject, round, hasVerdict, hasAllBars, r
             isBrief={!hasAllBars}
           />
         )}
+        {trail !== undefined && <TrailArrows {...{ trail, layout }} />}
         {overlays}
       </Picture>
       {hasVerdict && (

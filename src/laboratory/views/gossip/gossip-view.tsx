@@ -1,9 +1,11 @@
 // The Gossip view: each node's card with its membership table. Details adds a plot of one node's heartbeat and
 // the progress of a suspicion.
 
+import { MousePointerClick, X } from 'lucide-react';
 import { type MouseEvent, memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
 import { type NodeId, nodeId } from '#base/ids.ts';
+import { type HeartbeatTrail, hasReached } from '#simulator/trace/facts/heartbeat-trail.ts';
 import {
   type Focus,
   type GossipState,
@@ -12,40 +14,44 @@ import {
   peerEntriesFor,
   unreachedBy,
 } from '#simulator/trace/headlines/gossip-focus.ts';
-import { gossipDetailText, gossipHeadlineText } from '#simulator/trace/headlines/gossip-headline.ts';
+import {
+  gossipDetailText,
+  gossipHeadlineText,
+  partitionHeadlineText,
+} from '#simulator/trace/headlines/gossip-headline.ts';
 import { HeartbeatHistory } from '#simulator/trace/log/heartbeat-history.ts';
-import type { SuspicionsView } from '#simulator/trace/views/views.ts';
 import { lazyComponent } from '../../browser/lazy-component';
 import { type Size, useSize } from '../../browser/use-size';
-import { PlainSelect } from '../../components/fields';
+import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
-import { NodeName } from '../../components/node-name';
 import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
+import { useNarration } from '../../context/use-narration';
 import { durationText } from '../../format/numbers';
 import type { DiagramPart } from '../../guidance/parts';
 import type { ShownView } from '../../playback/view-source';
-import { useShows } from '../../screen/use-screen';
+import { useScreen, useShows } from '../../screen/use-screen';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
 import { CrashButton } from '../common/crash-button';
 import type { Moment } from '../common/moment';
-import { goToNode, MomentRow } from '../common/moment-row';
 import { useMoment, useNarratedChoice } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { type Detail, useDetail, ViewFrame } from '../common/view-frame';
 import { clamp, MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
-import { gossipModel } from './gossip-model';
+import { followHeartbeat, stopFollowing } from './following';
+import { type GossipModel, gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
 import { type Round, recentRounds, roundToShow } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';
 import { CounterTable, detailedTables } from './heartbeat-tables';
 import { entryOf, MembershipEntry } from './membership-entry';
-import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
+import { CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
 import type { ShownGossip } from './shown-gossip';
-import { type SuspicionEpisode, suspicionEpisodes } from './suspicion-episodes';
+import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
+import { adviceText, arrivalTexts, obstacleText, trailHeadline } from './trail-text';
 
 const EpidemicView = lazyComponent(async () => (await import('../grid/epidemic-view')).EpidemicView);
 
@@ -110,75 +116,114 @@ const GossipPicture = memo(function GossipPicture({ moment, mode, omitted, hasCa
   const lab = useLab();
   const hasActions = useShows('view-actions');
   const rounds = useShows('current-beat') ? 'selected' : 'any';
-  const [entry, onChoose] = useNarratedChoice('gossip');
-  const model = gossipModel(moment, { entry, rounds: hasCards ? rounds : 'none', hidden: omitted });
+  const [entry, onChoose] = useNarratedChoice('gossip', lab);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
+  const captions = useNarration((story) => story.beats);
+  const canFollow = useNarration((story) => story.isNarrated) && !isGuided && !isLargeCluster(moment.nodes.length);
+  const model = gossipModel(moment, {
+    entry,
+    rounds: hasCards ? rounds : 'none',
+    hidden: omitted,
+    captions: rounds === 'selected' ? captions : [],
+  });
   if (model === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
 
-  const { state, whole, focus, headline, round } = model;
-  const { index, selection } = moment;
-  const chooseFocus = (node: NodeId, by: NodeId) => {
-    onChoose({ node, peer: by });
+  const { state, whole, focus, headline, round, trail } = model;
+  const chooseEntry = (node: NodeId, peer: NodeId) => {
+    if (canFollow && isResponsive(moment.view, node)) return followHeartbeat(lab, moment, node, peer);
+
+    onChoose({ node, peer });
     useUiStore.getState().select({ selectedNode: node });
   };
+
+  let controls: ReactNode;
+  if (trail !== undefined && canFollow)
+    controls = (
+      <Button onClick={() => stopFollowing(lab)}>
+        <X aria-hidden size="1em" /> Stop following
+      </Button>
+    );
+  else if (headline.kind === 'quiet' && hasActions) controls = <CrashButton node={focus.subject} />;
+
+  const partition = isGuided ? undefined : partitionHeadlineText(whole, headline);
   const legend = (
+    <>Arrows: one node’s turn. Bars: silence, suspicious after {durationText(lab.config.suspectAfterMs)}.</>
+  );
+  const invitation = canFollow ? (
+    <b className="text-accent">
+      <MousePointerClick aria-hidden size="1.15em" className="inline align-[-0.2em]" /> Click a counter to follow that
+      heartbeat.
+    </b>
+  ) : (
+    'Numbers: heartbeat counters.'
+  );
+  const routine = (
     <>
-      All nodes gossip. <b className="text-accent">Arrows: one node’s turn.</b> Numbers: heartbeat counters. Bars:
-      silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
+      {invitation} {legend}
     </>
   );
-  const isMarked = headline.kind === 'marked-down' || headline.kind === 'marked-earlier';
-  const verdict = isMarked ? describeVerdict(state, focus.subject) : undefined;
-  const colours = (verdict !== undefined || headline.kind === 'suspected') && (
-    <>
-      {verdict ?? 'A node checks for silence on its turn.'} <b className="text-warn">Amber: suspected.</b>{' '}
-      <b className="text-bad">Red entry: marked down.</b>
-    </>
-  );
-  const summary = (verdict && describeRestart(state, focus.subject)) || colours || legend;
 
   return (
     <ViewFrame
       name="gossip"
-      headline={gossipHeadlineText(headline)}
+      headline={trail === undefined ? (partition ?? gossipHeadlineText(headline)) : trailHeadline(trail)}
       detail={
-        mode === 'brief' ? (
-          <span className="@4xl:text-base @7xl:text-xl">{summary}</span>
+        mode === 'brief' || trail !== undefined ? (
+          <span className="@4xl:text-base @7xl:text-xl">{summaryOf(model) ?? routine}</span>
         ) : (
           <GlossaryText text={gossipDetailText(headline, whole)} />
         )
       }
-      controls={headline.kind === 'quiet' && hasActions ? <CrashButton node={focus.subject} /> : undefined}
+      controls={controls}
       details={DETAILS_TEXT}
       footer={
         <>
-          {mode !== 'brief' && <p className="text-sm text-ink-2 @max-4xl:hidden">{legend}</p>}
-          <PlainSelect
-            aria-label="Observed node"
-            className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
-            value={selection.node === focus.subject ? focus.subject : ''}
-            options={state.nodes.map((node) => [node, `Node: ${node}`])}
-            onChange={(value) =>
-              useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })
-            }
-          >
-            <option value="">Node: automatic</option>
-          </PlainSelect>
+          {mode !== 'brief' && trail === undefined && <p className="text-sm text-ink-2 @max-4xl:hidden">{routine}</p>}
+          {/* A low stage has no line below its headline. */}
+          {canFollow && trail === undefined && <p className="hidden text-xs in-[.low-stage]:block">{invitation}</p>}
         </>
       }
     >
       {(room) => (
         <GossipPanels
-          {...{ state, whole, focus, round, index, mode, omitted, hasCards, room }}
-          onChoose={chooseFocus}
+          {...{ state, whole, focus, round, trail, mode, omitted, hasCards, room }}
+          index={moment.index}
+          onChoose={chooseEntry}
         />
       )}
     </ViewFrame>
   );
 });
 
+/** Says how to read a trail or a failure. Returns undefined for routine gossip. */
+function summaryOf({ state, whole, focus, headline, trail }: GossipModel): ReactNode {
+  if (trail !== undefined)
+    return (
+      <>
+        <b className="text-accent">{obstacleText(trail) ?? `Filled: ${trail.heartbeat} or later.`}</b>{' '}
+        {adviceText(trail)}
+      </>
+    );
+  if (headline.kind === 'marked-down' && headline.isRefutationBlocked) return gossipDetailText(headline, whole);
+
+  const isMarked = headline.kind === 'marked-down' || headline.kind === 'marked-earlier';
+  const verdict = isMarked ? describeVerdict(state, focus.subject) : undefined;
+  if (verdict === undefined && headline.kind !== 'suspected') return undefined;
+
+  return (
+    (verdict && describeRestart(state, focus.subject)) ?? (
+      <>
+        {verdict ?? 'A node checks for silence on its turn.'} <b className="text-warn">Amber: suspected.</b>{' '}
+        <b className="text-bad">Red entry: marked down.</b>
+      </>
+    )
+  );
+}
+
 interface PanelsProps extends Pick<GossipPictureProps, 'mode' | 'omitted' | 'hasCards'> {
   readonly index: number;
   readonly round: Round | undefined;
+  readonly trail: HeartbeatTrail | undefined;
   readonly state: ShownGossip;
   readonly whole: GossipState;
   readonly focus: Focus;
@@ -187,7 +232,7 @@ interface PanelsProps extends Pick<GossipPictureProps, 'mode' | 'omitted' | 'has
 }
 
 function GossipPanels(props: PanelsProps) {
-  const { state, focus, round, mode, omitted, hasCards, room, onChoose } = props;
+  const { state, focus, round, trail, mode, omitted, hasCards, room, onChoose } = props;
   const { scale } = useTheme();
   const [isListOpen, setListOpen] = useState(false);
 
@@ -216,7 +261,7 @@ function GossipPanels(props: PanelsProps) {
       >
         {hasTables && hasCards && (
           <GossipNetwork
-            {...{ state, round }}
+            {...{ state, round, trail }}
             // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
             hasVerdict={omitted.includes('headline') && !omitted.includes('legend')}
             subject={focus.subject}
@@ -256,21 +301,22 @@ const TABLE = { leastColumn: 38, leastRow: 28, texts: 66, leastFont: 13, mostFon
 const TABLE_CELL_EM = { width: 4.4, height: 3.1 };
 
 /** The membership tables where the cards cannot hold them: one in each row, or else only their entries for one node. */
-function TablesPanel({ state, focus, index, room }: PanelsProps) {
+function TablesPanel({ state, focus, trail, index, room }: PanelsProps) {
   const { trace } = useLab();
   const { scale } = useTheme();
   const count = state.nodes.length;
   const column = room.width / scale / (count + 1);
-  if (count > MAX_NODES_WITH_LINKS || column < TABLE.leastColumn) return <EntriesOfOneNode {...{ state, focus }} />;
+  if (count > MAX_NODES_WITH_LINKS || column < TABLE.leastColumn)
+    return <EntriesOfOneNode {...{ state, focus, trail }} />;
 
-  const round = state.hasExchange ? roundToShow(recentRounds(trace, index), []) : undefined;
+  const round = state.hasExchange && trail === undefined ? roundToShow(recentRounds(trace, index), []) : undefined;
   const fontPx = scale * clamp(column / TABLE_CELL_EM.width, TABLE.leastFont, TABLE.mostFont);
   const row = count > MAX_TABLE_COLUMNS ? TABLE.leastRow * scale : TABLE_CELL_EM.height * fontPx;
   const height = Math.max(room.height - TABLE.texts * scale, (state.rows.length + 1) * row);
   return (
     <div className="self-center">
       <CounterTable
-        tables={detailedTables(state, focus.subject, round)}
+        tables={detailedTables(state, focus.subject, round, trail)}
         room={{ width: room.width, height, fontPx }}
         caption="What each node (row) has heard of each peer (column)"
       />
@@ -278,7 +324,7 @@ function TablesPanel({ state, focus, index, room }: PanelsProps) {
   );
 }
 
-function EntriesOfOneNode({ state, focus: { subject } }: Pick<PanelsProps, 'state' | 'focus'>) {
+function EntriesOfOneNode({ state, focus: { subject }, trail }: Pick<PanelsProps, 'state' | 'focus' | 'trail'>) {
   const beliefs = peerEntriesFor(state, subject);
   // Of a large cluster's peers, those that have received a heartbeat come first.
   const shown =
@@ -292,7 +338,7 @@ function EntriesOfOneNode({ state, focus: { subject } }: Pick<PanelsProps, 'stat
         The heartbeat of {subject} that each running peer has heard
         {shown.length < beliefs.length && ` (${shown.length} of ${beliefs.length} peers)`}
       </h3>
-      <div className="mb-auto grid grid-cols-[repeat(auto-fill,minmax(3.5em,1fr))] gap-1 @2xl:text-base">
+      <div className="mb-auto grid grid-cols-[repeat(auto-fill,minmax(4.5em,1fr))] gap-1 select-none @2xl:text-base">
         {shown.map(({ observer, status }) => (
           <MembershipEntry
             key={observer}
@@ -300,7 +346,9 @@ function EntriesOfOneNode({ state, focus: { subject } }: Pick<PanelsProps, 'stat
             name={status === 'up' ? observer : `${CELL_SHAPES[status]} ${observer}`}
             isInQuestion
             isChanged={false}
-            className="h-[3em] flex-col justify-center"
+            isFilled={trail !== undefined && hasReached(trail, observer)}
+            note={trail && (arrivalTexts(trail, observer).at(-1) ?? '\u00a0')}
+            className="h-[3.8em] flex-col justify-center"
           />
         ))}
       </div>
@@ -412,49 +460,5 @@ function SuspicionSteps({ steps, isLarge }: SuspicionStepsProps) {
         );
       })}
     </ol>
-  );
-}
-
-const MAX_LINES = 6;
-
-function SuspicionList({ suspicions }: { readonly suspicions: SuspicionsView }) {
-  const episodes = suspicionEpisodes(suspicions);
-  return (
-    <section aria-label="Suspicions">
-      {episodes.length === 0 ? (
-        <p className="mt-1 text-xs text-ink-2">
-          <GlossaryText text="None so far. Crash or isolate a node: when its heartbeat times out, its peers suspect it and ask each other to confirm before marking it down." />
-        </p>
-      ) : (
-        <ol className="mt-1.5 space-y-2.5">
-          {episodes.map((episode) => (
-            <Episode key={`${episode.subject} ${episode.since} ${episode.summary}`} episode={episode} />
-          ))}
-        </ol>
-      )}
-    </section>
-  );
-}
-
-function Episode({ episode }: { readonly episode: SuspicionEpisode }) {
-  const more = episode.lines.length - MAX_LINES;
-  return (
-    <li>
-      <p className="flex items-baseline gap-1.5">
-        <span aria-hidden className={`text-xs ${CELL_COLOURS[episode.state]}`}>
-          {CELL_SHAPES[episode.state]}
-        </span>
-        <NodeName node={episode.subject} className="font-semibold" />
-        <span className={episode.state === 'up' ? 'text-ink-2' : CELL_COLOURS[episode.state]}>{episode.summary}</span>
-      </p>
-      <ul className="mt-0.5">
-        {episode.lines.slice(0, MAX_LINES).map(({ id, node, at, text }) => (
-          <MomentRow key={id} at={at} onClick={() => goToNode(node, at)}>
-            <NodeName node={node} /> {text}
-          </MomentRow>
-        ))}
-        {more > 0 && <li className="pl-4 text-xs text-ink-2">and {more} more</li>}
-      </ul>
-    </li>
   );
 }

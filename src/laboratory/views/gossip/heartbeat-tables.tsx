@@ -4,6 +4,7 @@
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { isDown } from '#simulator/trace/facts/faults.ts';
+import { type HeartbeatTrail, hasReached } from '#simulator/trace/facts/heartbeat-trail.ts';
 import type { Focus } from '#simulator/trace/headlines/gossip-focus.ts';
 import { ageText } from '#simulator/trace/headlines/gossip-headline.ts';
 import type { FigureRoom } from '../common/figure-frame';
@@ -12,11 +13,13 @@ import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-square
 import { changedAt, type Round } from './gossip-rounds';
 import { entryOf, MembershipEntry, silencePercent } from './membership-entry';
 import type { ShownGossip } from './shown-gossip';
+import { arrivalTexts } from './trail-text';
 
 interface Entry extends ReturnType<typeof entryOf> {
   readonly tone: Tone;
   readonly isChanged: boolean;
   readonly isInQuestion: boolean;
+  readonly isFilled?: boolean;
   /** Stands below the counter, if there is room. */
   readonly note?: string | undefined;
 }
@@ -65,15 +68,23 @@ export const figureTables = (state: ShownGossip, focus: Focus | undefined): Tabl
   });
 
 /** Every entry shows its silence. Those that `round` changed stand out, and so do those about `inQuestion`. */
-export const detailedTables = (state: ShownGossip, inQuestion: NodeId, round: Round | undefined): Table[] =>
+export const detailedTables = (
+  state: ShownGossip,
+  inQuestion: NodeId,
+  round: Round | undefined,
+  trail: HeartbeatTrail | undefined,
+): Table[] =>
   tablesOf(state, (observer, subject, tone) => {
     const entry = entryOf(state, observer, subject, true);
     const { roseAt = state.at } = state.view.membership.get(observer)?.get(subject) ?? {};
     const age = state.hasSilence ? `${ageText(state.at - roseAt)} ago` : undefined;
+    const isFilled = subject === trail?.node && hasReached(trail, observer);
+    const upNote = isFilled ? arrivalTexts(trail, observer).at(-1) : age;
     return {
       ...entry,
       tone,
-      note: entry.kind === 'up' ? age : NOTES[entry.kind],
+      isFilled,
+      note: entry.kind === 'up' ? upNote : NOTES[entry.kind],
       isChanged: changedAt(observer, round, state.view).has(subject),
       isInQuestion: subject === inQuestion,
     };
@@ -146,7 +157,7 @@ export function CounterTable({ tables, room, caption }: TableProps & { readonly 
 
   return (
     <table
-      className="table-fixed border-separate leading-none whitespace-nowrap"
+      className="table-fixed border-separate leading-none whitespace-nowrap select-none"
       style={{ width: labelWidth + columns.length * width, borderSpacing: gap, fontSize: labelPx }}
     >
       {caption && <caption className="pb-1 text-left leading-tight font-semibold whitespace-normal">{caption}</caption>}

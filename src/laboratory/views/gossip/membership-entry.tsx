@@ -48,10 +48,12 @@ interface EntryProps extends ReturnType<typeof entryOf> {
   /** The small texts before and after the counter. */
   readonly name?: string | undefined;
   readonly note?: string | undefined;
-  /** Whether it is about the node in question. Only those entries are tab stops. */
+  /** Whether it is about the node in question. Those entries, and each node's own, are tab stops. */
   readonly isInQuestion: boolean;
   /** Whether the drawn round of gossip changed it. */
   readonly isChanged: boolean;
+  /** Whether it has the followed heartbeat, or a later one. */
+  readonly isFilled?: boolean;
   readonly isFaded?: boolean;
   /** A table of all nodes also marks the entries of a node that has stopped, and those about one that has restarted. */
   readonly tone?: Tone;
@@ -60,6 +62,7 @@ interface EntryProps extends ReturnType<typeof entryOf> {
   readonly className: string;
 }
 
+const BUTTON = 'cursor-pointer hover:border-accent hover:shadow-[0_0_0_0.12em_var(--accent)]';
 const CARD_COUNTER = { short: 'text-[1.1em]', long: 'max-w-full truncate text-xs' };
 
 /** An ancestor handles its clicks. */
@@ -70,7 +73,8 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
   const isDoubted = kind === 'suspected' || kind === 'down';
   const part = isDoubted ? kind : 'heartbeat';
   let look = TONES[kind];
-  if (props.isFaded && !isDoubted) look = 'text-xs text-ink-2';
+  if (props.isFilled && !isDoubted) look = 'border-accent! bg-accent font-bold text-accent-ink';
+  else if (props.isFaded && !isDoubted) look = 'text-xs text-ink-2';
   else if (isChanged && kind === 'up') look = 'bg-accent-soft font-bold text-accent';
   else if (tone === 'stopped' && !isDoubted) look = 'border-dashed border-line-strong!';
   else if (tone === 'restarted') look = 'bg-raised font-bold';
@@ -81,6 +85,7 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
     isDoubted && kind,
     note !== kind && note,
     isChanged && kind === 'up' && 'just arrived',
+    props.isFilled && 'followed',
   ];
 
   const Cell = props.isInert ? 'span' : 'button';
@@ -88,7 +93,7 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
     type: 'button' as const,
     title: description ?? subject,
     'aria-label': `${subject} in ${observer}’s table: ${facts.filter(Boolean).join(', ')}`,
-    tabIndex: isInQuestion ? 0 : -1,
+    tabIndex: isInQuestion || observer === subject ? 0 : -1,
     'data-observer': observer,
     'data-subject': subject,
   };
@@ -98,9 +103,10 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
       {...control}
       data-tone={tone}
       data-state={kind}
+      data-filled={props.isFilled ? '' : undefined}
       data-changed={isChanged ? '' : undefined}
       data-part={observer === subject ? part : `${part} of:${subject} by:${observer}`}
-      className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${props.className} ${look} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
+      className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${control ? BUTTON : ''} ${props.className} ${look} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
     >
       {name !== undefined && (
         <span translate="no" className="max-w-full truncate text-xs">

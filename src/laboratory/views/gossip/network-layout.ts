@@ -77,6 +77,9 @@ export interface LinkPath {
 }
 
 const SAMPLES = [0.2, 0.35, 0.5, 0.65, 0.8];
+/** Between two columns of cards, a full detour would cross the other column. The one that covers least is taken. */
+const DETOUR_SHARES = [1, 0.7, 0.5, 0.35];
+const DETOUR_SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 
 /** A link that would pass behind another card curves around it, towards the picture's centre. */
 export function linkPath({ cards, width, height }: GossipLayout, from: NodeId, to: NodeId): LinkPath | undefined {
@@ -85,20 +88,33 @@ export function linkPath({ cards, width, height }: GossipLayout, from: NodeId, t
   if (a === undefined || b === undefined) return undefined;
 
   const along = (share: number) => interpolatePoint(centreOf(a), centreOf(b), share);
-  const isBlocked = [...cards.values()].some(
-    (other) => other !== a && other !== b && SAMPLES.some((share) => distanceToBox(other, along(share)) === 0),
-  );
+  const others = [...cards.values()].filter((other) => other !== a && other !== b);
+  const isBlocked = others.some((other) => SAMPLES.some((share) => distanceToBox(other, along(share)) === 0));
+  if (!isBlocked) return pathBetween(a, b, undefined);
+
   const middle = along(0.5);
   const isLevel = Math.abs(a.x - b.x) > Math.abs(a.y - b.y);
-  const detour = isLevel
-    ? { ...middle, y: middle.y + (middle.y > height / 2 ? -1 : 1) * 1.1 * a.height }
-    : { ...middle, x: middle.x + (middle.x > width / 2 ? -1 : 1) * 0.8 * a.width };
-  const control = isBlocked ? detour : middle;
+  const detours = DETOUR_SHARES.map((share) =>
+    pathBetween(
+      a,
+      b,
+      isLevel
+        ? { ...middle, y: middle.y + (middle.y > height / 2 ? -1 : 1) * share * 1.1 * a.height }
+        : { ...middle, x: middle.x + (middle.x > width / 2 ? -1 : 1) * share * 0.8 * a.width },
+    ),
+  );
+  const covered = detours.map(
+    ({ at }) => DETOUR_SAMPLES.filter((share) => others.some((other) => distanceToBox(other, at(share)) === 0)).length,
+  );
+  return detours[covered.indexOf(Math.min(...covered))];
+}
 
+function pathBetween(a: Box, b: Box, bend: Point | undefined): LinkPath {
+  const control = bend ?? interpolatePoint(centreOf(a), centreOf(b), 0.5);
   const start = edgeTowards(a, control);
   const end = edgeTowards(b, control);
   return {
-    d: isBlocked ? `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}` : pathThrough([start, end]),
+    d: bend ? `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}` : pathThrough([start, end]),
     length: distance(start, end),
     at: (share) =>
       interpolatePoint(interpolatePoint(start, control, share), interpolatePoint(control, end, share), share),

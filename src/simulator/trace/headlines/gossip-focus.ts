@@ -127,7 +127,10 @@ export function resolveFocus(state: GossipState, subject?: NodeId, observer?: No
 }
 
 /** Returns the responsive nodes that the subject's heartbeats cannot reach, not even through other peers. */
-export function unreachedBy({ view, nodes }: Pick<GossipState, 'view' | 'nodes'>, subject: NodeId): readonly NodeId[] {
+export function unreachedBy(
+  { view, nodes }: { readonly view: Pick<ClusterView, 'nodes' | 'links'>; readonly nodes: readonly NodeId[] },
+  subject: NodeId,
+): readonly NodeId[] {
   const reached = new Set([subject]);
   const remaining = new Set(nodes.filter((node) => node !== subject && isResponsive(view, node)));
   for (const from of reached) {

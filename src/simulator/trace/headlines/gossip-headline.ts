@@ -4,10 +4,11 @@ import { assertUnreachable } from '#base/assert.ts';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
-import { isResponsive } from '../facts/faults';
+import { isCutEitherWay, isResponsive } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
 import { timeSpanText } from '../text/units';
 import { cutsBySender } from '../views/cut-matrix';
+import { gossipFinding, gossipFindingText } from './gossip-finding';
 import {
   type Belief,
   type Focus,
@@ -40,7 +41,12 @@ export type GossipHeadline = { readonly subject: NodeId } & (
       readonly silentUs: number;
       readonly canAsk: boolean;
     } & Condition)
-  | ({ readonly kind: 'marked-down'; readonly by: readonly NodeId[] } & Condition)
+  | ({
+      readonly kind: 'marked-down';
+      readonly by: readonly NodeId[];
+      /** The subject's heartbeats can be relayed to the nodes `by`, but its own link to each of them is cut. */
+      readonly isRefutationBlocked: boolean;
+    } & Condition)
   /** The subject has crashed, but that is not why the nodes `by` marked it down. */
   | {
       readonly kind: 'marked-earlier';
@@ -101,7 +107,9 @@ function failure(state: GossipState, focus: Focus, unreached: readonly NodeId[])
   const by = beliefs.filter(({ status }) => status === 'down').map((belief) => belief.observer);
   if (own === undefined && by.length > 0) {
     const earlier = actual === 'down' ? markedEarlier(state, subject, beliefs) : undefined;
-    return earlier ?? { ...condition, kind: 'marked-down', by };
+    const isRefutationBlocked =
+      actual === 'running' && unreached.length === 0 && by.every((node) => isCutEitherWay(view, node, subject));
+    return earlier ?? { ...condition, kind: 'marked-down', by, isRefutationBlocked };
   }
 
   const open = own ?? beliefs.find(({ status }) => status === 'suspected');
@@ -202,6 +210,21 @@ export function gossipHeadlineText(headline: GossipHeadline): string {
   }
 }
 
+/** Names the sides of a partition, and says what they believe. Returns undefined if a node has also stopped. */
+export function partitionHeadlineText(state: GossipState, headline: GossipHeadline): string | undefined {
+  const { view, nodes } = state;
+  const sides = sidesOf(nodes, view);
+  if (sides.length === 0 || !nodes.every((node) => isResponsive(view, node))) return undefined;
+
+  const split = sides.length === 2 ? sides.map(nodesText).join(' from ') : `${sides.length} sides`;
+  const finding = gossipFinding(state);
+  let belief = gossipHeadlineText(headline);
+  if (finding.kind === 'partition-unnoticed') belief = 'no node has noticed yet';
+  else if (finding.kind === 'sides-marked-down' && finding.isComplete)
+    belief = gossipFindingText(finding).toLowerCase();
+  return `A partition separates ${split}: ${belief}`;
+}
+
 function conditionText({ subject, actual, unreached }: Condition & { readonly subject: NodeId }): string {
   if (actual !== 'running')
     return `${subject} has sent no heartbeat since it ${actual === 'down' ? 'stopped' : 'was paused'}.`;
@@ -237,7 +260,10 @@ export function gossipDetailText(headline: GossipHeadline, { settings, nodes }: 
     case 'suspected':
       return `${conditionText(headline)} ${headline.by} ${headline.canAsk ? 'asks its peers to confirm' : 'hears from no peer, so nobody can confirm'}.`;
     case 'marked-down': {
-      const { actual, unreached } = headline;
+      const { actual, unreached, isRefutationBlocked } = headline;
+      if (isRefutationBlocked)
+        return `Heartbeats do not undo that: only a refutation by ${subject} does. Its cut links keep it from learning that it is marked down.`;
+
       const cause = conditionText(headline);
       if (actual === 'down') return `${cause} Its peers cannot see the failure; they infer it from the silence.`;
       if (actual === 'running' && unreached.length === 0)

@@ -2,7 +2,7 @@
 // beat. The list therefore depends only on the events so far, and not on how they were batched.
 import { type LabTime, labTime, type MessageId } from '#base/ids.ts';
 import { pushBounded, setBounded } from '../views/bounded';
-import type { Beat, BeatTopic } from './beat';
+import { type Beat, type BeatTopic, trailOf } from './beat';
 import type { NodeEvent } from './cluster-facts';
 import type { Counted } from './statements/counted-statements';
 import { beatKindOf, type Statement, wordingsOf } from './statements/statement';
@@ -125,6 +125,7 @@ export class BeatList {
         each.nodes.includes(node) &&
         each.topic !== 'storage' &&
         each.kind !== 'message-lost' &&
+        trailOf(each) === undefined &&
         (each.topic === 'gossip') === (type === 'Gossip' && each.kind !== 'marked-down') &&
         (request === undefined || request === each.request) &&
         (key === undefined || key === each.key),

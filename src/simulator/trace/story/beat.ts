@@ -1,6 +1,7 @@
 // A beat is a few trace events with one cause, and one sentence that says who did what and why.
 import type { LabTime, MessageId, NodeId, RequestId } from '#base/ids.ts';
 import type { Stage } from '#base/view-names.ts';
+import type { HeartbeatTrail } from '../facts/heartbeat-trail';
 import type { TracedRead } from '../headlines/read-steps';
 import type { beatKindOf, Statement } from './statements/statement';
 
@@ -42,8 +43,17 @@ export type EngineSubject = { readonly view: 'storage'; readonly node: NodeId } 
   | { readonly operation: 'compaction'; readonly step: number | 'ended' }
 );
 
+/** A round of gossip, or one heartbeat of `sender` and how far it has come. */
+interface GossipSubject {
+  readonly view: 'gossip';
+  readonly sender: NodeId;
+  readonly trail?: HeartbeatTrail;
+  /** Whether the trail ends with this beat. */
+  readonly isLast?: boolean;
+}
+
 /** The mechanism that a beat describes, and its step. The view draws exactly this while the beat is the caption. */
-export type BeatSubject = RoundSubject | EngineSubject | { readonly view: 'gossip'; readonly sender: NodeId };
+export type BeatSubject = RoundSubject | EngineSubject | GossipSubject;
 
 export interface Beat {
   /** Increases in the order in which beats begin. A beat keeps its id when later events extend it. */
@@ -79,6 +89,9 @@ export interface Beat {
   readonly exceptIn?: Stage | undefined;
   readonly subject?: BeatSubject | undefined;
 }
+
+export const trailOf = (beat: Beat | undefined): HeartbeatTrail | undefined =>
+  beat?.subject?.view === 'gossip' ? beat.subject.trail : undefined;
 
 /** Returns the key that a picture of the beat must show, if there is one. */
 export const keyNamedBy = ({ key, subject }: Beat): string | undefined =>

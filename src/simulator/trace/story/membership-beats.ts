@@ -3,10 +3,12 @@
 
 import { isLargeCluster } from '#base/cluster-size.ts';
 import type { NodeId } from '#base/ids.ts';
-import { isDown, isGone, isResponsive, obstacleBetween } from '../facts/faults';
+import { changesFaults, isDown, isGone, isResponsive, obstacleBetween } from '../facts/faults';
+import { startTrail } from '../facts/heartbeat-trail';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { HeartbeatBeats } from './heartbeat-beats';
 import { NewsBeats } from './news-beats';
 import type { Statement } from './statements/statement';
 
@@ -35,6 +37,9 @@ export class MembershipBeats {
   /** For a user, one round is narrated on request and after each fault. Otherwise rounds are sampled regularly. */
   private isRoundWanted = false;
   private sender: NodeId | undefined;
+  /** The link that was just cut. For a user, the next heartbeat of `from` is followed around it. */
+  private cut: NodeEvent<'LinkCut'> | undefined;
+  private heartbeat: HeartbeatBeats | undefined;
   private readonly news: NewsBeats;
 
   constructor(
@@ -50,7 +55,7 @@ export class MembershipBeats {
     this.sender = sender;
   }
 
-  add(event: NodeEvent): void {
+  add(event: NodeEvent, index: number): void {
     const { node, at } = event;
     const say = (statement: Statement, tone: Beat['tone'], ...others: NodeId[]) =>
       void this.list.add({ statement, topic: 'failure-detection', tone, nodes: [node, ...others] });
@@ -58,6 +63,7 @@ export class MembershipBeats {
     const isLarge = isLargeCluster(this.facts.view.nodes.size);
     this.news.add(event);
     if (event.kind === 'MembershipMerged') this.addHeartbeat(event);
+    if (this.followsUser && !isLarge) this.followAroundCut(event, index);
 
     switch (event.kind) {
       case 'NodeSuspected': {
@@ -134,8 +140,35 @@ export class MembershipBeats {
     return !isRepeat;
   }
 
+  private followAroundCut(event: NodeEvent, index: number): void {
+    const { cut } = this;
+    this.heartbeat?.add(event);
+    if (changesFaults(event)) {
+      if (event.kind !== 'LinkCut') this.cut = undefined;
+      else if (cut?.at !== event.at) this.cut = event;
+      if (event.kind === 'LinkCut') this.gossip = undefined; // the rest of an earlier round would come between
+    }
+    if (event.kind !== 'HeartbeatRaised' || cut === undefined) return;
+
+    // Where no relay gets a heartbeat through, the story is that of failure detection.
+    const { view } = this.facts;
+    const trail = startTrail({ ...event, node: cut.from }, view);
+    const isRelayed =
+      isResponsive(view, cut.from) &&
+      trail.cutOff.includes(cut.to) &&
+      trail.unreached.length === 0 &&
+      this.verdicts.get(cut.from) !== 'down';
+    if (isRelayed && event.node !== cut.from) return;
+
+    this.cut = undefined;
+    if (!isRelayed) return;
+    this.isRoundWanted = false;
+    this.heartbeat = new HeartbeatBeats(this.list, trail, index);
+  }
+
   private isRoundDue({ node, at }: NodeEvent): boolean {
     const { gossip, sender = node } = this;
+    if (this.cut !== undefined || this.heartbeat?.isOver === false) return false;
     if (this.followsUser) return this.isRoundWanted && (node === sender || !isResponsive(this.facts.view, sender));
 
     // The gap is a multiple of the gossip interval, so the same node would be sampled every time, like a leader.

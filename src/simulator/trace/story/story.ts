@@ -131,7 +131,7 @@ export class Story {
     this.facts.apply(event);
     this.traffic.add(event);
     this.requests.add(event);
-    this.membership.add(event);
+    this.membership.add(event, index);
     if (!isNews || isReplacement(event, next)) return; // the next event says why the disk went
 
     this.faults.add(event, next);

@@ -4,12 +4,31 @@ import type { MEMBERSHIP_WORDINGS } from '#simulator/trace/story/statements/memb
 import type { RING_WORDINGS } from '#simulator/trace/story/statements/ring-statements.ts';
 import type { StatementOf } from '#simulator/trace/story/statements/terms.ts';
 import type { RingChange } from '#store/protocol/ring/configuration.ts';
-import { areDistinct, areSame, type Checks, type Moment } from './moment';
+import { areDistinct, areSame, type Checks, type Claims, type Moment } from './moment';
 
 const hasConfirmed = (m: Moment, by: NodeId, node: NodeId, of: NodeId): boolean =>
   m.received('AnswerSuspicion', by, node).some(({ message }) => message.suspect === of && message.confirms);
 
 const runningBesides = (m: Moment, of: NodeId) => m.nodes.filter((node) => node !== of && m.runs(node));
+
+type Hop = { readonly node: NodeId; readonly from: NodeId; readonly of: NodeId };
+
+/** The counters of `of` in the messages that have just arrived. */
+const countersIn = (m: Moment, { node, from, of }: Hop): readonly number[] => {
+  const arrived = <Kind extends 'Gossip' | 'AskSuspicion' | 'AnswerSuspicion'>(kind: Kind) =>
+    m.received(kind, from, node).flatMap(({ at, message }) => (at === m.at ? [message] : []));
+  return [
+    ...arrived('Gossip').flatMap(({ table }) => table.filter((row) => row.node === of)),
+    ...[...arrived('AskSuspicion'), ...arrived('AnswerSuspicion')].filter(({ suspect }) => suspect === of),
+  ].map(({ heartbeat }) => heartbeat);
+};
+
+const hopClaims = ({ node, from, of }: Hop, m: Moment): Claims => ({
+  isTheFollowedNode: m.described('HeartbeatRaised').some((raised) => raised.node === of),
+  hasRisen: m.witness.merges.some(
+    (merge) => merge.at === m.at && merge.to === node && merge.from === from && merge.risen.includes(of),
+  ),
+});
 
 export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> = {
   'node-suspected': ({ node, suspects, silenceUs }, m) => {
@@ -59,6 +78,29 @@ export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> 
         risen.every((each) => merge.risen.includes(each)),
     ),
     isDown: silent === undefined || m.is(silent, 'down'),
+  }),
+
+  'heartbeat-raised': ({ node, heartbeat, cutOff }, m) => ({
+    isItsCounter: m.eventsOf(node, 'HeartbeatRaised').some((raised) => raised.heartbeat === heartbeat),
+    areCutOff: cutOff.every((peer) => m.wasCut(node, peer) && m.is(peer, 'up')),
+    omitsNone: m.nodes.every(
+      (peer) =>
+        cutOff.includes(peer) ||
+        !(m.endsCut(node, peer) && m.with({ at: m.at - 1 }).endsCut(node, peer)) ||
+        m.is(peer, 'down') ||
+        m.is(peer, 'paused') ||
+        m.isRemoved(peer),
+    ),
+  }),
+  'heartbeat-learned': (hop, m) => ({
+    ...hopClaims(hop, m),
+    isThatCounter: countersIn(m, hop).includes(hop.heartbeat),
+    isLater: m.described('HeartbeatRaised').some(({ heartbeat }) => hop.isLater === (heartbeat !== hop.heartbeat)),
+  }),
+  'heartbeat-relayed': (hop, m) => ({
+    ...hopClaims(hop, m),
+    isAroundACut: hop.from !== hop.of && m.wasCut(hop.of, hop.node),
+    isNotSuspected: m.believes(hop.node, hop.of, 'up'),
   }),
 
   'news-spreading': ({ of, isMostlyKnown }, m) => {

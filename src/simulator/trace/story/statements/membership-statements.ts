@@ -38,6 +38,20 @@ export const MEMBERSHIP_WORDINGS = {
     return silent === undefined ? copied : [`${copied} The heartbeat of ${silent} does not increase.`, copied];
   },
 
+  /** `cutOff`: the running peers to which the node's link is cut. */
+  'heartbeat-raised': ({ node, heartbeat, cutOff }: { node: NodeId; heartbeat: number; cutOff: Nodes }) =>
+    cutOff.length === 0
+      ? `${node} raises its heartbeat to ${heartbeat}. No other table has it yet.`
+      : `${node} raises its heartbeat to ${heartbeat}, but cannot send it directly to ${nodesText(cutOff)}.`,
+  /** `isLater`: the table has skipped the followed heartbeat, and gets this one instead. */
+  'heartbeat-learned': (hop: Belief & { from: NodeId; heartbeat: number; isLater: boolean }) => {
+    const { node, of, from, heartbeat, isLater } = hop;
+    const learns = isLater ? `${node} skips ahead to heartbeat ${heartbeat}` : `${node} learns heartbeat ${heartbeat}`;
+    return from === of ? `${learns} directly from ${of}.` : `${learns} of ${of} from ${from}, which passes it on.`;
+  },
+  'heartbeat-relayed': ({ node, of, from }: Belief & { from: NodeId }) =>
+    `${from} relays the heartbeat to ${node}, around the cut link. That is why ${node} does not suspect ${of}.`,
+
   // Each of these two texts stays true until the next, which a count would not.
   'news-spreading': ({ of, isMostlyKnown }: { of: NodeId; isMostlyKnown: boolean }) =>
     isMostlyKnown
