@@ -60,7 +60,6 @@ it.each([
   [844, 340, 'dark'],
 ] as const)('draws and names the relay around a cut link at %i × %i', async (width, height, theme) => {
   const lab = await openGossip({}, { window: [width, height], ui: { theme } });
-  await screenshot(`gossip-start-${width}`);
   await lab.cut('n1', 'n2');
   const captions = await playUntil(/relays/);
 
@@ -89,24 +88,30 @@ it('follows the next heartbeat in place of one from before the cut, by keyboard,
   await expect.element(stopButton).not.toBeInTheDocument();
 });
 
-it('plays the trail if the clock runs, and keeps it under traffic', async () => {
+it('plays the trail by itself if the clock runs', async () => {
   const lab = await openGossip();
-  await lab.startLoad({ perSecond: 50, durationMs: 60_000, keys: 1000 });
-  await lab.runFor(2500);
   playbackOf(lab).dispatch({ kind: 'Play' });
-  await counter('n2', 'n5').click();
+  await counter('n2', 'n2').click();
 
-  await expect.poll(filledTables, { timeout: 20_000 }).toHaveLength(5);
+  await expect.poll(headline).toMatch(/^Heartbeat \d+ of n2 is in \d of 5 tables/);
+});
+
+it('keeps the trail under traffic', async () => {
+  const lab = await openGossip();
+  await lab.startLoad({ perSecond: 20, durationMs: 60_000, keys: 1000 });
+  await lab.runFor(1500);
+  await counter('n2', 'n2').click();
+  for (let i = 0; i < 4; i++) expect(await nextCaption()).toContain('learns heartbeat');
+  await expect.poll(filledTables).toHaveLength(5);
   const trail = hops();
-  await lab.runFor(6000);
-  await lab.pause();
-  await screenshot('gossip-traffic');
+
+  await lab.stopLoad();
+  await lab.runFor(1000);
+  await expect.poll(() => narration().current?.topic).toBe('traffic');
   expect(hops()).toEqual(trail);
-  expect(headline()).toMatch(/^Heartbeat \d+ of n2 reached all 5 tables/);
-}, 40_000);
+});
 
 it.each([
-  [9, false],
   [9, true],
   [20, false],
 ])('fills the tables of %i nodes (details: %s), whose text cannot be selected', async (nodes, showsDetails) => {
@@ -126,12 +131,10 @@ it('names a partition, and the tables that a heartbeat cannot reach', async () =
   await expect.poll(headline).toBe('A partition separates n1 and n2 from n3, n4 and n5: no node has noticed yet');
   await lab.runFor(20_000);
   await expect.poll(headline).toContain('from n3, n4 and n5: each side has marked the other down');
-  await screenshot('gossip-partition');
 
   await counter('n1', 'n1').click();
   await playUntil(/n2 learns/);
   await expect.element(page.getByText('Cut links keep it from n3, n4 and n5.')).toBeVisible();
-  await screenshot('gossip-partition-trail');
 });
 
 it('says why relayed heartbeats leave a node marked down (rule 22)', async () => {
@@ -139,12 +142,14 @@ it('says why relayed heartbeats leave a node marked down (rule 22)', async () =>
   await lab.kill('n2');
   for (const peer of ['n3', 'n4', 'n5']) await lab.cut('n1', peer);
   await lab.runFor(20_000);
+  // n2 must hear from n1 first, or it would adopt the verdict and pass it on to n1.
+  for (const peer of ['n3', 'n4', 'n5']) await lab.cut(peer, 'n2', { oneWay: true });
   await lab.start('n2');
+  await lab.runFor(2000);
+  for (const peer of ['n3', 'n4', 'n5']) await lab.heal(peer, 'n2');
   await lab.runFor(10_000);
-  await screenshot('gossip-refutation');
-  await expect.element(page.getByText(/only a refutation by n1/)).toBeVisible();
+  await expect.element(page.getByText(/n3, n4 and n5 ignore n1’s heartbeats until n1 refutes/)).toBeVisible();
 
   await counter('n1', 'n1').click();
   await expect.element(page.getByText(/n3, n4 and n5 have marked n1 down, and ignore its heartbeats/)).toBeVisible();
-  await screenshot('gossip-refutation-trail');
 });

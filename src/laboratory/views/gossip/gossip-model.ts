@@ -1,8 +1,8 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
 
 import type { HeartbeatTrail } from '#simulator/trace/facts/heartbeat-trail.ts';
-import { type Focus, type GossipState, gossipingNodes } from '#simulator/trace/headlines/gossip-focus.ts';
-import { type GossipHeadline, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
+import { type Focus, type GossipState, gossipingNodes, resolveFocus } from '#simulator/trace/headlines/gossip-focus.ts';
+import { type GossipHeadline, gossipDetailText, gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
 import { type Beat, trailOf } from '#simulator/trace/story/beat.ts';
 import type { DiagramPart } from '../../guidance/parts';
 import { gossipSender, gossipSubject } from '../../selectors/gossip-subject';
@@ -36,6 +36,18 @@ const DRAWN_TOPICS: readonly Beat['topic'][] = ['gossip', 'failure-detection', '
 function trailAt({ caption, index }: Moment, captions: readonly Beat[]): HeartbeatTrail | undefined {
   if (caption !== undefined && DRAWN_TOPICS.includes(caption.topic)) return trailOf(caption);
   return trailOf(captions.findLast((beat) => beat.index <= index && DRAWN_TOPICS.includes(beat.topic)));
+}
+
+/** Explains a verdict that outlasts its cause, even while the view is about another node. */
+export function blockedRefutationText({
+  whole,
+  headline,
+}: Pick<GossipModel, 'whole' | 'headline'>): string | undefined {
+  const picked = resolveFocus(whole);
+  const blocked = [headline, picked && gossipHeadline(whole, picked)].find(
+    (each) => each?.kind === 'marked-down' && each.isRefutationBlocked,
+  );
+  return blocked && gossipDetailText(blocked, whole);
 }
 
 /** Returns undefined for a cluster without nodes. */

@@ -40,7 +40,7 @@ import { useTheme } from '../common/use-theme';
 import { type Detail, useDetail, ViewFrame } from '../common/view-frame';
 import { clamp, MAX_NODES_WITH_LINKS } from '../picture/geometry/ring-geometry';
 import { followHeartbeat, stopFollowing } from './following';
-import { type GossipModel, gossipModel } from './gossip-model';
+import { blockedRefutationText, type GossipModel, gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
 import { type Round, recentRounds, roundToShow } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';
@@ -204,7 +204,9 @@ function summaryOf({ state, whole, focus, headline, trail }: GossipModel): React
         {adviceText(trail)}
       </>
     );
-  if (headline.kind === 'marked-down' && headline.isRefutationBlocked) return gossipDetailText(headline, whole);
+
+  const blocked = blockedRefutationText({ whole, headline });
+  if (blocked !== undefined) return blocked;
 
   const isMarked = headline.kind === 'marked-down' || headline.kind === 'marked-earlier';
   const verdict = isMarked ? describeVerdict(state, focus.subject) : undefined;
@@ -342,7 +344,7 @@ function EntriesOfOneNode({ state, focus: { subject }, trail }: Pick<PanelsProps
         {shown.map(({ observer, status }) => (
           <MembershipEntry
             key={observer}
-            {...entryOf(state, observer, subject, true)}
+            {...entryOf(state, observer, subject, trail === undefined)}
             name={status === 'up' ? observer : `${CELL_SHAPES[status]} ${observer}`}
             isInQuestion
             isChanged={false}

@@ -77,7 +77,8 @@ export function TrailArrows({ trail, layout }: { readonly trail: HeartbeatTrail;
   );
 }
 
-function besideLink({ at, length }: LinkPath, share: number, shift: number) {
+/** Shifts along an axis, so that the label stays in the gap between two rows or columns of cards. */
+function besideLink({ at }: LinkPath, share: number, shift: number) {
   const [start, end, { x, y }] = [at(0), at(1), at(share)];
-  return { x: x + (shift * (end.y - start.y)) / length, y: y - (shift * (end.x - start.x)) / length };
+  return Math.abs(end.y - start.y) > Math.abs(end.x - start.x) ? { x: x + shift, y } : { x, y: y + shift };
 }

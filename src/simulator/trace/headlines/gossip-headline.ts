@@ -260,9 +260,9 @@ export function gossipDetailText(headline: GossipHeadline, { settings, nodes }: 
     case 'suspected':
       return `${conditionText(headline)} ${headline.by} ${headline.canAsk ? 'asks its peers to confirm' : 'hears from no peer, so nobody can confirm'}.`;
     case 'marked-down': {
-      const { actual, unreached, isRefutationBlocked } = headline;
+      const { actual, unreached, by, isRefutationBlocked } = headline;
       if (isRefutationBlocked)
-        return `Heartbeats do not undo that: only a refutation by ${subject} does. Its cut links keep it from learning that it is marked down.`;
+        return `${nodesText(by)} ${by.length === 1 ? 'ignores' : 'ignore'} ${subject}’s heartbeats until ${subject} refutes being down, but cut links keep it from being told.`;
 
       const cause = conditionText(headline);
       if (actual === 'down') return `${cause} Its peers cannot see the failure; they infer it from the silence.`;
