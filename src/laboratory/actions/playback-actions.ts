@@ -152,7 +152,7 @@ function continueGossip(lab: ObservableLab, last: Beat | undefined): void {
   goTo('live');
   if (node === undefined) return;
   select({ selectedNode: node });
-  choose({ gossip: { node, since: labTime(lab.now() + 1) } });
+  choose({ gossip: { node, since: labTime(lab.now() + 1), stoppedAt: lab.now() } });
 }
 
 /** Moves the playhead to a still of the beat, with its messages on their way. */

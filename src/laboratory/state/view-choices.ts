@@ -18,7 +18,7 @@ export interface GossipChoice {
   readonly peer?: NodeId;
   /** The first heartbeat that `node` raises from this time on is followed. */
   readonly since?: LabTime | undefined;
-  /** The heartbeats up to this time are no longer followed. */
+  /** Once no chosen heartbeat is followed, neither are those that the story picked up to this time. */
   readonly stoppedAt?: LabTime;
 }
 

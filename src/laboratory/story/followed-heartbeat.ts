@@ -6,10 +6,10 @@ import type { GossipChoice } from '../state/view-choices';
 /** `followed` are the beats of the chosen heartbeat. They are the only gossip until the next fault. */
 export function withFollowedHeartbeat(
   beats: readonly Beat[],
-  followed: readonly Beat[],
+  followed: readonly Beat[] | undefined,
   { since, stoppedAt }: GossipChoice,
 ): readonly Beat[] {
-  if (since === undefined)
+  if (followed === undefined || since === undefined)
     return beats.filter((beat) => (trailOf(beat)?.raisedAt ?? Number.POSITIVE_INFINITY) > (stoppedAt ?? -1));
 
   const until = beats.find(({ topic, at }) => topic === 'fault' && at >= since)?.index ?? Number.POSITIVE_INFINITY;

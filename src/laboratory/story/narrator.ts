@@ -2,7 +2,7 @@
 
 import { shallow } from 'zustand/shallow';
 import { getOrInsert } from '#base/collections.ts';
-import type { LabTime } from '#base/ids.ts';
+import type { LabTime, NodeId } from '#base/ids.ts';
 import type { ViewChange } from '#simulator/lab/runs/run-file.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { Beat, BeatClass } from '#simulator/trace/story/beat.ts';
@@ -63,8 +63,8 @@ const rememberedBeats = () => remembered<readonly CaptionedBeat[]>();
 const byDepth = () => ({ 'key-moments': rememberedBeats(), 'every-step': rememberedBeats() });
 
 /** A heartbeat is followed only while its node is selected. */
-const gossipChoiceOf = ({ gossip, open }: StoryChoice): GossipChoice | undefined =>
-  gossip?.since === undefined || gossip.node === open?.node ? gossip : undefined;
+const followedSince = ({ gossip, open }: StoryChoice): LabTime | undefined =>
+  gossip?.node === open?.node ? gossip?.since : undefined;
 
 export class Narrator {
   private readonly reader: StoryReader;
@@ -101,7 +101,7 @@ export class Narrator {
       length: this.trace.length,
       source: story,
       framing: cache.framing(
-        [focus.view, focus.node, showsEveryStep, showsDetails, gossipChoiceOf(choice)],
+        [focus.view, focus.node, showsEveryStep, showsDetails, choice.gossip, followedSince(choice)],
         () => ({}),
       ),
       isWatched: false,
@@ -155,7 +155,11 @@ export class Narrator {
     });
   }
 
-  private heartbeatStory(story: Story, { node, since }: GossipChoice): HeartbeatStory | undefined {
+  private heartbeatStory(
+    story: Story,
+    node: NodeId | undefined,
+    since: LabTime | undefined,
+  ): HeartbeatStory | undefined {
     return this.cache.heartbeat([story, node, since], () =>
       node === undefined || since === undefined ? undefined : new HeartbeatStory(this.trace, { node, since }),
     );
@@ -165,13 +169,13 @@ export class Narrator {
   private beats(story: Story, choice: StoryChoice, focus: StoryFocus, remember = this.cache.beats) {
     const { firstIndex } = this.trace;
     const { omits } = choice;
-    const gossip = focus.view === 'gossip' ? gossipChoiceOf(choice) : undefined;
-    const followed = gossip && this.heartbeatStory(story, gossip)?.beats();
+    const gossip = focus.view === 'gossip' ? choice.gossip : undefined;
+    const followed = gossip && this.heartbeatStory(story, gossip.node, followedSince(choice))?.beats();
 
     const inputs = [story, story.revision, focus.view, focus.node, firstIndex, omits, gossip, followed];
     return remember(inputs, (previous) => {
       const isOmitted = ({ topic, statement }: Beat) => omits?.includes(topic) || omits?.includes(statement.kind);
-      const all = gossip ? withFollowedHeartbeat(story.beats(focus), followed ?? [], gossip) : story.beats(focus);
+      const all = gossip ? withFollowedHeartbeat(story.beats(focus), followed, gossip) : story.beats(focus);
       const beats = all.filter((beat) => beat.index > firstIndex && !isOmitted(beat));
       return previous !== undefined && shallow(previous, beats) ? previous : beats;
     });

@@ -81,6 +81,10 @@ it('follows the next heartbeat in place of one from before the cut, by keyboard,
   await userEvent.keyboard('{Enter}');
   await expect.poll(() => narration().current?.text).toMatch(/^n4 raises .* cannot send it directly to n3/);
   await playUntil(/relays the heartbeat to n3/);
+  await userEvent.keyboard('{Escape}');
+  await expect.poll(filledTables).toEqual([]);
+  await userEvent.keyboard('{Enter}');
+  await expect.poll(filledTables).toContain('n4');
 
   await lab.kill('n5');
   await playUntil(/suspects n5/);

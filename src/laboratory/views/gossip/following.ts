@@ -6,6 +6,7 @@ import { changesFaults } from '#simulator/trace/facts/faults.ts';
 import { trailOf } from '#simulator/trace/story/beat.ts';
 import { playbackActions } from '../../actions/playback-actions';
 import { isRunning } from '../../playback/clock';
+import type { PlaybackRunner } from '../../playback/effects';
 import { isReplaying } from '../../playback/playback';
 import { playHistory } from '../../playback/replay';
 import { playbackOf } from '../../playback/store';
@@ -34,7 +35,7 @@ export function followHeartbeat(lab: ObservableLab, moment: Moment, node: NodeId
   const isPlaying = viewPosition === 'live' ? isRunning(playback.state.clock) : isReplaying(viewPosition);
   const since = raiseTimeOf(moment, node, peer) ?? labTime(moment.at + 1);
   select({ selectedNode: node });
-  choose({ gossip: { node, peer, since } });
+  choose({ gossip: { node, peer, since, stoppedAt: lab.now() } });
 
   const actions = playbackActions(lab);
   const first = playback.state.story?.beats.find((beat) => beat.at >= since && trailOf(beat)?.node === node);
@@ -44,8 +45,19 @@ export function followHeartbeat(lab: ObservableLab, moment: Moment, node: NodeId
   }
 
   actions.goToBeat(first);
-  if (!isPlaying) return;
-  playHistory(first.at);
+  if (isPlaying) replayOnceStopped(playback, first.at);
+}
+
+/** A replay is timed up to the lab's present, and would never get there if the clock were still running on. */
+function replayOnceStopped(playback: PlaybackRunner, from: LabTime): void {
+  const { viewPosition } = useUiStore.getState();
+  const replay = () => {
+    if (playback.state.clock.pendingCalls > 0) return;
+    unsubscribe();
+    if (useUiStore.getState().viewPosition === viewPosition) playHistory(from);
+  };
+  const unsubscribe = playback.store.subscribe(replay);
+  replay();
 }
 
 /** Also dismisses the heartbeat that the story follows after a cut, and returns to the present. */
