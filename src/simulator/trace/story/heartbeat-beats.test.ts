@@ -12,7 +12,7 @@ it('has a beat for the first entry of each table that is at least the followed h
   const { trace } = lab;
   const texts: string[] = [];
 
-  for (let second = 0; second < 8; second++) {
+  for (let second = 1; second < 9; second++) {
     const beats = new HeartbeatStory(trace, { node: n1, since: labTime(second * 1e6) }).beats();
     const { heartbeat = 0 } = trailOf(beats[0]) ?? {};
     const tablesWithIt = (index: number) =>
