@@ -1,6 +1,7 @@
 // Decides which nodes the Gossip view is about. Where no caption names them, it follows the selection.
 import type { NodeId } from '#base/ids.ts';
-import { type Focus, type GossipState, resolveFocus, unreachedBy } from '#simulator/trace/headlines/gossip-focus.ts';
+import { unreachedBy } from '#simulator/trace/facts/partition.ts';
+import { type Focus, type GossipState, resolveFocus } from '#simulator/trace/headlines/gossip-focus.ts';
 import { gossipHeadline } from '#simulator/trace/headlines/gossip-headline.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';

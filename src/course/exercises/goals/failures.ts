@@ -3,7 +3,7 @@
 import type { NodeId } from '#base/ids.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { siblingValues } from '#simulator/trace/events/response-values.ts';
-import { unreachedBy } from '#simulator/trace/headlines/gossip-focus.ts';
+import { unreachedBy } from '#simulator/trace/facts/partition.ts';
 import { valueText } from '#simulator/trace/text/shared-text.ts';
 import { momentText } from '#simulator/trace/text/units.ts';
 import type { ClusterView, MemberStatusView, StorageView } from '#simulator/trace/views/views.ts';

@@ -6,13 +6,13 @@ import { type MouseEvent, memo, type ReactNode, useEffect, useMemo, useRef, useS
 import { isLargeCluster } from '#base/cluster-size.ts';
 import { type NodeId, nodeId } from '#base/ids.ts';
 import { type HeartbeatTrail, hasReached } from '#simulator/trace/facts/heartbeat-trail.ts';
+import { unreachedBy } from '#simulator/trace/facts/partition.ts';
 import {
   type Focus,
   type GossipState,
   gossipingNodes,
   MAX_FULLY_MONITORED,
   peerEntriesFor,
-  unreachedBy,
 } from '#simulator/trace/headlines/gossip-focus.ts';
 import {
   gossipDetailText,

@@ -3,10 +3,10 @@
 
 import type { LabTime, NodeId } from '#base/ids.ts';
 import type { EventOf, LabEvent } from '../events/event';
-import { unreachedBy } from '../headlines/gossip-focus';
 import { nodesRemovedBy } from '../projections/ring';
 import type { ClusterView } from '../views/views';
 import { isCut, isResponsive } from './faults';
+import { unreachedBy } from './partition';
 
 export interface Hop {
   readonly from: NodeId;

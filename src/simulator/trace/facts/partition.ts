@@ -3,6 +3,7 @@
 import type { NodeId } from '#base/ids.ts';
 import { CutMatrix } from '../views/cut-matrix';
 import type { FactView } from '../views/views';
+import { isResponsive } from './faults';
 
 export type Sides = readonly (readonly NodeId[])[];
 
@@ -66,4 +67,21 @@ function findSides(
   const roots = [...new Set(nodes.map((node) => rootOf.get(node)))];
   if (roots.length < 2) return [];
   return roots.map((root) => nodes.filter((node) => rootOf.get(node) === root));
+}
+
+/** Returns the responsive nodes that the subject's heartbeats cannot reach, not even through other peers. */
+export function unreachedBy(
+  { view, nodes }: { readonly view: Pick<FactView, 'nodes' | 'links'>; readonly nodes: readonly NodeId[] },
+  subject: NodeId,
+): readonly NodeId[] {
+  const reached = new Set([subject]);
+  const remaining = new Set(nodes.filter((node) => node !== subject && isResponsive(view, node)));
+  for (const from of reached) {
+    for (const to of remaining) {
+      if (view.links.cut.has(`${from}>${to}`)) continue;
+      remaining.delete(to);
+      reached.add(to);
+    }
+  }
+  return [...remaining];
 }

@@ -126,23 +126,6 @@ export function resolveFocus(state: GossipState, subject?: NodeId, observer?: No
   return { subject: shown, observer: isShown(observer) && observer !== shown ? observer : pickObserver(state, shown) };
 }
 
-/** Returns the responsive nodes that the subject's heartbeats cannot reach, not even through other peers. */
-export function unreachedBy(
-  { view, nodes }: { readonly view: Pick<ClusterView, 'nodes' | 'links'>; readonly nodes: readonly NodeId[] },
-  subject: NodeId,
-): readonly NodeId[] {
-  const reached = new Set([subject]);
-  const remaining = new Set(nodes.filter((node) => node !== subject && isResponsive(view, node)));
-  for (const from of reached) {
-    for (const to of remaining) {
-      if (view.links.cut.has(`${from}>${to}`)) continue;
-      remaining.delete(to);
-      reached.add(to);
-    }
-  }
-  return [...remaining];
-}
-
 /** Returns why a suspicion ended: the subject refuted it, the subject restarted, or a new heartbeat arrived. */
 export function recoveryReason(
   { view, settings }: GossipState,

@@ -5,7 +5,7 @@ import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { isCutEitherWay, isResponsive } from '../facts/faults';
-import { sidesOf } from '../facts/partition';
+import { sidesOf, unreachedBy } from '../facts/partition';
 import { timeSpanText } from '../text/units';
 import { cutsBySender } from '../views/cut-matrix';
 import { gossipFinding, gossipFindingText } from './gossip-finding';
@@ -19,7 +19,6 @@ import {
   peerEntriesFor,
   recoveryReason,
   suspectedSinceByNode,
-  unreachedBy,
 } from './gossip-focus';
 
 /** The truth about the subject, which its peers cannot see. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { labTime, nodeId } from '#base/ids.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import { trailOf } from './beat';
-import { HeartbeatStory } from './heartbeat-beats';
+import { trailOf } from '#simulator/trace/story/beat.ts';
+import { HeartbeatStory } from '#simulator/trace/story/heartbeat-beats.ts';
 
 const n1 = nodeId('n1');
 
