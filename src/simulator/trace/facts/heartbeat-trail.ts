@@ -3,7 +3,6 @@
 
 import type { LabTime, NodeId } from '#base/ids.ts';
 import type { EventOf, LabEvent } from '../events/event';
-import { nodesRemovedBy } from '../projections/ring';
 import type { ClusterView } from '../views/views';
 import { isCut, isResponsive } from './faults';
 import { unreachedBy } from './partition';
@@ -43,7 +42,7 @@ export function startTrail(
   { node, incarnation, heartbeat, at }: Raise,
   view: Pick<ClusterView, 'nodes' | 'links' | 'ring'> & Partial<Pick<ClusterView, 'membership'>>,
 ): HeartbeatTrail {
-  const removed = nodesRemovedBy(view.ring.changes);
+  const { removed } = view.ring;
   const peers = [...view.nodes.keys()].filter(
     (each) => each !== node && isResponsive(view, each) && !removed.has(each),
   );
