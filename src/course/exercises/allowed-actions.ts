@@ -26,6 +26,10 @@ const PERMISSION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Permis
   SetDisk: { forbidden: 'change disk settings' },
   Load: { forbidden: 'generate load' },
   StopLoad: { forbidden: 'stop load' },
+  // These would bypass goals that ask for a recovery from the log, or for a repair by the cluster itself.
+  Flush: { forbidden: 'request a flush' },
+  Compact: { forbidden: 'request a compaction' },
+  Repair: { forbidden: 'request a repair' },
 };
 
 export const ACTION_LABELS: Readonly<Record<Action, string>> = {

@@ -17,6 +17,13 @@ export function commandToSteps(command: Command): readonly object[] {
     case 'Request':
       return [{ begin: requestStep(command) }];
 
+    case 'Flush':
+      return [{ begin: { flush: command.node } }];
+    case 'Compact':
+      return [{ begin: { compact: command.node } }];
+    case 'Repair':
+      return [{ begin: { repair: [command.node, command.peer] } }];
+
     case 'Kill':
       return [{ kill: command.node }];
     case 'Start':

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { exactObject } from '#base/text/exact-object.ts';
 import { pathText } from '#base/text/locator.ts';
 import { type RejectAt, validate } from '#base/text/parse-file.ts';
-import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
+import { isOperatorStep, readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 
 export const MAX_REPEATS = 1000;
 
@@ -67,8 +67,11 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
     const step = readStep(validateFields(beginSchema, given, reject).begin, (path, message) =>
       reject(['begin', ...path], message),
     );
-    if (!('put' in step || 'get' in step || 'delete' in step))
-      reject(['begin'], 'begin accepts only put, get or delete; other actions take effect immediately');
+    if (!('put' in step || 'get' in step || 'delete' in step || isOperatorStep(step)))
+      reject(
+        ['begin'],
+        'begin accepts only put, get, delete, flush, compact or repair; other actions take effect immediately',
+      );
     return [{ kind: 'step', begin: true, step }];
   }
   return [{ kind: 'step', begin: false, step: readStep(given, reject) }];

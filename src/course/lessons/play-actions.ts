@@ -2,9 +2,9 @@
 
 import { type LabTime, labTime, nodeId, requestId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
-import { runStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
-import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
+import type { ObservableLab, OperationResult, OperatorResult } from '#simulator/lab/api/lab-api.ts';
+import { runStep, sendOperatorStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
+import { isOperatorStep, readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 import { holds } from '../formulas/claims';
 import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
@@ -22,6 +22,8 @@ export class Player {
   readonly #lab: ObservableLab;
   /** Requests to await at the end of the step. */
   readonly #pending: { readonly as: string | undefined; readonly answer: Promise<OperationResult> }[] = [];
+  /** Flushes, compactions and repairs to await at the end of the step. */
+  readonly #pendingOperations: Promise<OperatorResult>[] = [];
   /** Number of requests sent, used to predict the lab's sequential request ids. */
   #requestCount = 0;
   #from: LabTime = BEGINNING;
@@ -47,6 +49,7 @@ export class Player {
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
     if (actions.at(-1)?.kind === 'advance') return this.processCurrentEvents();
     for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
+    for (const operation of this.#pendingOperations.splice(0)) await operation;
     return actions.length === 0 ? from : this.processCurrentEvents();
   }
 
@@ -88,8 +91,9 @@ export class Player {
         this.#bindResultName(step);
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
         if (shown?.as !== undefined) await this.#recordResult(shown.as, shown.answer);
-        if (action.begin) this.#beginRequest(step);
-        else await runStep(this.#lab, step, this.#results);
+        if (!action.begin) await runStep(this.#lab, step, this.#results);
+        else if (isOperatorStep(step)) this.#pendingOperations.push(markHandled(sendOperatorStep(this.#lab, step)));
+        else this.#beginRequest(step);
         return;
       }
 
@@ -136,9 +140,7 @@ export class Player {
   #beginRequest(step: ScriptStep): void {
     const answer = sendRequestStep(this.#lab, step, this.#results);
     if (answer === undefined) return;
-    // Suppress an unhandled rejection without awaiting the promise, which would advance the clock.
-    Promise.prototype.then.call(answer, undefined, () => undefined);
-    this.#pending.push({ as: 'as' in step ? step.as : undefined, answer });
+    this.#pending.push({ as: 'as' in step ? step.as : undefined, answer: markHandled(answer) });
   }
 
   async #runUntil(formula: string, withinMs: number): Promise<void> {
@@ -158,6 +160,12 @@ export class Player {
   #currentScope(): FormulaScope {
     return { trace: this.#lab.trace, from: this.#from, to: NOW, names: this.names, beside: new Map() };
   }
+}
+
+/** Suppresses an unhandled rejection without awaiting the promise, which would advance the clock. */
+function markHandled<T>(promise: Promise<T>): Promise<T> {
+  Promise.prototype.then.call(promise, undefined, () => undefined);
+  return promise;
 }
 
 /** Lets a group of a partition name a list control, as in `[["{side}"]]`. */

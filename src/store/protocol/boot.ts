@@ -91,7 +91,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   const identity =
     storedIdentity === undefined ? freshIdentity : chooseActorId(spec, incarnation, decodeText(storedIdentity));
 
-  const merkleIndex = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
+  const merkleIndex = new MerkleIndex(spec.settings);
   const freshDisk = storedIdentity === undefined;
   const dataLoss = detectDataLoss(spec, records.get(REBUILDING_KEY), freshDisk);
   const { hints, tombstones, purged, unverified, events } = indexRecoveredRecords(spec, merkleIndex, dataLoss);
@@ -173,7 +173,7 @@ function detectDataLoss(
 
 function indexRecoveredRecords(
   { recovered }: BootSpec,
-  merkleIndex: MerkleIndex | undefined,
+  merkleIndex: MerkleIndex,
   dataLoss: DataLossCause | undefined,
 ): RecoveredState {
   const tombstones: { key: string; set: VersionSet }[] = [];
@@ -185,7 +185,7 @@ function indexRecoveredRecords(
     const name = parseRecordKey(storageKey);
     if (name.kind === 'data') {
       const set = decodeSet(value);
-      merkleIndex?.put(name.key, set, value.length);
+      merkleIndex.put(name.key, set, value.length);
       if (isTombstone(set)) tombstones.push({ key: name.key, set });
       if (dataLoss !== undefined) markUnverified(unverified, name.key, set);
       if (events.length >= MAX_TRACED_KEYS_AT_START) continue;

@@ -111,8 +111,8 @@ export interface Core {
   rebuildCount: number;
   readonly unverified: UnverifiedValues;
 
-  /** Anti-entropy: in-memory Merkle trees of the local replicas; undefined if anti-entropy is off. */
-  readonly merkleIndex: MerkleIndex | undefined;
+  /** Anti-entropy: in-memory Merkle trees of the local replicas. An operator's repair needs them too. */
+  readonly merkleIndex: MerkleIndex;
   readonly antiEntropy: AntiEntropyState;
 
   /** Tombstone purge: tombstones by age, the purges that this node leads, and purged keys (oldest first). */

@@ -5,6 +5,7 @@ import type { RequestEvent } from './coordinator/request-events';
 import type { HandoffEvent } from './handoff/hint-events';
 import type { MembershipEvent } from './membership/membership-events';
 import type { RingEvent } from './membership/ring-events';
+import type { OperationEnded } from './operator/operation';
 import type { RepairEvent } from './repair/repair-events';
 import type { ServiceEvent } from './service/service-state';
 import type { VersionEvent } from './versions/version-events';
@@ -27,5 +28,6 @@ export type ProtocolEvent =
   | VersionEvent
   | HandoffEvent
   | RepairEvent
+  | OperationEnded
   | MembershipEvent
   | RingEvent;

@@ -3,6 +3,7 @@
 import type { NodeId, RequestId } from '#base/ids.ts';
 import type { Reason } from '#base/reasons.ts';
 import type { Message } from './messages';
+import type { OperatorOutcome, OperatorRequest } from './operator/operation';
 import type { QuorumOptions } from './quorum-levels';
 import type { KnownRing, RingChange } from './ring/configuration';
 import type { Value } from './value';
@@ -13,6 +14,8 @@ export type Input =
   | { readonly kind: 'Client'; readonly request: ClientRequest }
   /** The user requests a ring change through this node. */
   | { readonly kind: 'ChangeRing'; readonly change: RingChange }
+  /** The user requests a flush, a compaction or a repair. */
+  | { readonly kind: 'Operate'; readonly request: OperatorRequest }
   /** The unfinished ring changes that the user has requested through any node. Produces no outputs. */
   | {
       readonly kind: 'RingRequests';
@@ -72,6 +75,7 @@ export type StorageResult =
       readonly damage: readonly Reason[];
     }
   | { readonly kind: 'Written' }
+  | { readonly kind: 'Maintained'; readonly outcome: OperatorOutcome }
   | { readonly kind: 'Failed'; readonly code: string; readonly reason: Reason };
 
 export interface StoredRecord {

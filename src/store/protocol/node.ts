@@ -37,6 +37,7 @@ import {
 import { acceptRecovery, type Vote } from './membership/ring-state';
 import { detectFailures, onAnswerSuspicion, onAskSuspicion, recordContact } from './membership/suspicion';
 import type { Message } from './messages';
+import { onOperatorRequest } from './operator/operator';
 import type { Output, WriteEntry } from './outputs';
 import { beginRebuilding, isAwaitingRebuild } from './repair/amnesia';
 import { onAntiEntropyTick, onRoundResponse, onRoundTimeout } from './repair/anti-entropy';
@@ -60,7 +61,7 @@ import { onStreamTimeout } from './transfer/range-receiver';
 
 export interface ProtocolNode {
   incarnation(): number;
-  /** The node's Merkle trees, for inspection; undefined without anti-entropy. */
+  /** The node's Merkle trees, for inspection. */
   readonly merkleIndex: Core['merkleIndex'];
   /**
    * Starts the node and returns its initial timers and recovery events. If the start-up writes failed on a full disk,
@@ -131,6 +132,7 @@ export function createProtocolNode(
     },
     isOnlyComparingRoots: () =>
       core.antiEntropy.round?.step === 1 &&
+      !core.antiEntropy.round.isRequested &&
       core.antiEntropy.urgentPairs.length === 0 &&
       !hasWorkBesidesAntiEntropy(core),
   };
@@ -168,6 +170,9 @@ function onInput(core: Core, input: Input): void {
       return;
     case 'ChangeRing':
       proposeUserRingChange(core, input.change);
+      return;
+    case 'Operate':
+      onOperatorRequest(core, input.request);
       return;
     case 'RingRequests':
       onRingRequests(core, input.requests, input.finalMembers);

@@ -36,7 +36,11 @@ export type StorageCommand =
       readonly batch: readonly WriteEntry[];
       /** Outputs that the host performs only once the write is durable. They are discarded if it fails. */
       readonly release: readonly Output[];
-    };
+    }
+  | { readonly kind: 'Maintain'; readonly op: number; readonly task: MaintenanceTask };
+
+/** `prepare-compaction` flushes, and completes the running compaction. `compact-all` merges all SSTables. */
+export type MaintenanceTask = 'flush' | 'prepare-compaction' | 'compact-all';
 
 /** A record to write. An undefined value deletes the record. */
 export interface WriteEntry {

@@ -2,6 +2,7 @@
 
 import { tryTextOf } from '#base/bytes.ts';
 import type { Reason } from '#base/reasons.ts';
+import type { CompactionReason } from './compaction/compaction-plan';
 import type { TablePlace } from './format/version-edit';
 
 export type MemtableLookup = 'hit' | 'miss' | 'tombstone';
@@ -31,6 +32,11 @@ export interface LevelSize {
   bytes: number;
 }
 
+/** Marks the work of an operator's flush or compaction. Other events omit the field. */
+interface MaybeRequested {
+  requested?: true;
+}
+
 export type StorageEvent =
   /** A batch went into the commit log and the memtable; it is durable after the next commit. */
   | {
@@ -42,10 +48,10 @@ export type StorageEvent =
       memtableBytes: number;
       memtableLimitBytes: number;
     }
-  /** The memtable was full: it is immutable now, and a new one with a new log took its place. */
-  | { kind: 'MemtableRotated'; entries: number; bytes: number; oldLog: number; newLog: number }
+  /** The memtable was full, or a flush was requested: it is immutable now, and a new one with a new log took its place. */
+  | ({ kind: 'MemtableRotated'; entries: number; bytes: number; oldLog: number; newLog: number } & MaybeRequested)
   /** The immutable memtable was flushed to a table; the next commit deletes its log. Keys are printable text. */
-  | ({ kind: 'TableWritten'; entries: number; blocks: number } & TableSummary)
+  | ({ kind: 'TableWritten'; entries: number; blocks: number } & TableSummary & MaybeRequested)
   /**
    * The path of one get: the memtable, the immutable memtable ('absent' if there is none or it was not checked), then
    * tables newest first until the key was found.
@@ -58,10 +64,13 @@ export type StorageEvent =
       tables: TableProbe[];
       found: boolean;
     }
-  /** A compaction started because `level` had too many tables or bytes. Subsequent appends do the work. */
+  /**
+   * A compaction started because `level` had too many tables or bytes, and subsequent appends do the work. A requested
+   * one merges all tables at once, and its `level` is the shallowest that has any.
+   */
   | {
       kind: 'CompactionStarted';
-      because: 'level-0-full' | 'level-too-large';
+      because: CompactionReason;
       level: number;
       outputLevel: number;
       inputs: TablePlace[];

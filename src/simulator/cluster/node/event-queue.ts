@@ -7,6 +7,7 @@ import { LabError } from '#base/lab-error.ts';
 import { reasonFor } from '#base/reasons.ts';
 import type { ClientRequest, Timer } from '#store/protocol/inputs.ts';
 import type { Message } from '#store/protocol/messages.ts';
+import type { OperatorRequest } from '#store/protocol/operator/operation.ts';
 import type { StorageCommand } from '#store/protocol/outputs.ts';
 import type { RingChange } from '#store/protocol/ring/configuration.ts';
 import type { ClientTurn } from './load-clients';
@@ -23,6 +24,7 @@ export type QueuedEvent = Order &
   (
     | { readonly kind: 'Client'; readonly request: ClientRequest }
     | { readonly kind: 'ChangeRing'; readonly change: RingChange }
+    | { readonly kind: 'Operate'; readonly request: OperatorRequest }
     | { readonly kind: 'Timer'; readonly timer: Timer }
     | { readonly kind: 'Storage'; readonly command: StorageCommand; readonly untraced: boolean }
     /** A load client is due to send a request. */

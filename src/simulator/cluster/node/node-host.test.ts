@@ -7,6 +7,7 @@ import { describeReason, reasonFor } from '#base/reasons.ts';
 import type { Input } from '#store/protocol/inputs.ts';
 import type { Message } from '#store/protocol/messages.ts';
 import type { Output } from '#store/protocol/outputs.ts';
+import { MerkleIndex } from '#store/protocol/repair/merkle-index.ts';
 import { settingsFrom } from '#store/protocol/settings.ts';
 import { memoryDisk } from '#store/storage/disk/memory-disk.ts';
 import { type Engine, openEngine } from '#store/storage/engine/engine.ts';
@@ -71,7 +72,7 @@ function hostOf(
           inputs.push(`${at} ${input.kind}`);
           return script(input, at);
         },
-        merkleIndex: undefined,
+        merkleIndex: new MerkleIndex({ n: 1, merkleBuckets: 1 }),
         isOver: () => false,
         busy: () => false,
         isOnlyComparingRoots: () => false,

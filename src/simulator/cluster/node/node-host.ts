@@ -258,6 +258,7 @@ export class NodeHost {
 
         case 'Client':
         case 'ChangeRing':
+        case 'Operate':
           this.#queue.push({ ...command, source: FROM_CONDUCTOR, order: this.#nextOrder++ });
           break;
         case 'Load':
@@ -307,6 +308,9 @@ export class NodeHost {
         return;
       case 'ChangeRing':
         this.#stepProtocol({ kind: 'ChangeRing', change: event.change });
+        return;
+      case 'Operate':
+        this.#stepProtocol({ kind: 'Operate', request: event.request });
         return;
       case 'Turn': {
         const request = this.#loads.nextRequest(event.turn, event.at, this.#now);
@@ -358,6 +362,7 @@ export class NodeHost {
         case 'Read':
         case 'Scan':
         case 'Write':
+        case 'Maintain':
           this.#issueStorageCommand(output);
           break;
         case 'SetTimer':

@@ -10,7 +10,8 @@ import { probe } from '#base/probe.ts';
 import type { RandomStream } from '#base/random.ts';
 import type { Reason } from '#base/reasons.ts';
 import type { StorageResult, StoredRecord } from '#store/protocol/inputs.ts';
-import type { StorageCommand, WriteEntry } from '#store/protocol/outputs.ts';
+import type { OperatorOutcome } from '#store/protocol/operator/operation.ts';
+import type { MaintenanceTask, StorageCommand, WriteEntry } from '#store/protocol/outputs.ts';
 import type { DiskLatency } from '#store/protocol/settings.ts';
 import { isDiskFull } from '#store/storage/disk/disk.ts';
 import type { Engine } from '#store/storage/engine/engine.ts';
@@ -43,7 +44,7 @@ export class NodeStorage {
   #isNearlyFull = false;
   #uncommitted = false;
   /**
-   * The error of an append that failed partway. No more commits are allowed after it, because they could make a write
+   * The error of an append, flush or compaction that failed partway. No more commits are allowed after it, because they could make a write
    * durable that the node never reported.
    */
   #failure: { readonly thrown: unknown } | undefined;
@@ -98,9 +99,31 @@ export class NodeStorage {
         return this.#read(command.keys);
       case 'Scan':
         return runSteps(this.#scanRange(command, 1));
+      case 'Maintain':
+        return runSteps(this.#maintain(command.task));
       default:
         assertUnreachable(command);
     }
+  }
+
+  // REQUIRES: the disk is not full.
+  *#maintain(task: MaintenanceTask): Steps<StorageResult> {
+    this.#uncommitted = true;
+    try {
+      return { kind: 'Maintained', outcome: yield* this.#runTask(task) };
+    } catch (thrown) {
+      this.#failure = { thrown };
+      throw thrown;
+    }
+  }
+
+  *#runTask(task: MaintenanceTask): Steps<OperatorOutcome> {
+    const engine = this.#engine;
+    if (task === 'compact-all') return yield* wait(engine.compactAll());
+
+    const hasFlushed = yield* wait(engine.flush());
+    if (task === 'prepare-compaction') yield* wait(engine.finishCompaction());
+    return hasFlushed ? 'ok' : 'nothing-to-do';
   }
 
   // Nearly every read is served from a memtable, so this stays synchronous until a read has to wait for the disk.

@@ -4,6 +4,7 @@ import type { LabTime, MessageId, NodeId, RequestId } from '#base/ids.ts';
 import type { Reason } from '#base/reasons.ts';
 import type { ClientRequest, Input } from '#store/protocol/inputs.ts';
 import type { RingBootSpec, Vote } from '#store/protocol/membership/ring-state.ts';
+import type { OperatorRequest } from '#store/protocol/operator/operation.ts';
 import type { ClientReply } from '#store/protocol/outputs.ts';
 import type { RingChange } from '#store/protocol/ring/configuration.ts';
 import type { DiskLatency, Settings } from '#store/protocol/settings.ts';
@@ -67,6 +68,7 @@ export interface Grant {
 export type HostCommand =
   | { readonly kind: 'Client'; readonly at: LabTime; readonly request: ClientRequest }
   | { readonly kind: 'ChangeRing'; readonly at: LabTime; readonly change: RingChange }
+  | { readonly kind: 'Operate'; readonly at: LabTime; readonly request: OperatorRequest }
   | Extract<Input, { kind: 'RingRequests' | 'RecoverRing' }>
   /** Starts load clients on this node. */
   | { readonly kind: 'Load'; readonly at: LabTime; readonly load: HostLoad }

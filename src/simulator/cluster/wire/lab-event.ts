@@ -6,6 +6,7 @@ import type { Reason } from '#base/reasons.ts';
 import type { Operation } from '#store/protocol/coordinator/outcome.ts';
 import type { ProtocolEvent } from '#store/protocol/events.ts';
 import type { Message } from '#store/protocol/messages.ts';
+import type { OperatorRequest } from '#store/protocol/operator/operation.ts';
 import type { DiskLatency, Settings } from '#store/protocol/settings.ts';
 import type { StorageEvent } from '#store/storage/storage-event.ts';
 import type { LinkSettings } from './link';
@@ -237,6 +238,8 @@ export type ConductorEvent =
       readonly term: number;
       readonly because: 'abandoned' | 'votes-lost';
     }
+  /** The user requested a flush, a compaction or a repair. `OperationEnded` reports its outcome. */
+  | ({ readonly kind: 'OperationRequested' } & OperatorRequest)
   | { readonly kind: 'NodePaused'; readonly subject: NodeId }
   | { readonly kind: 'NodeResumed'; readonly subject: NodeId }
   | { readonly kind: 'DiskChanged'; readonly subject: NodeId; readonly latency: DiskLatency }

@@ -2,6 +2,7 @@
 
 import type { LabTime, NodeId, RequestId } from '#base/ids.ts';
 import type { Outcome, ReplicaState } from '#store/protocol/coordinator/outcome.ts';
+import type { OperatorOutcome, RepairTotals } from '#store/protocol/operator/operation.ts';
 import type { ReadQuorum, WriteQuorum } from '#store/protocol/quorum-levels.ts';
 import type { Settings, SettingsInput } from '#store/protocol/settings.ts';
 import type { Json } from '#store/protocol/value.ts';
@@ -57,6 +58,17 @@ export interface OperationResult<Value = PlainValue> {
   /** The state of each participating replica. A fallback also names the home replica it replaces. */
   readonly replicas: readonly ReplicaState[];
   /** Lab time in µs at which the client received the response. */
+  readonly at: LabTime;
+}
+
+/** How a flush, compaction or repair ended. */
+export interface OperatorResult {
+  /** Identifies the operation in the events `OperationRequested` and `OperationEnded`. */
+  readonly operation: RequestId;
+  readonly outcome: OperatorOutcome;
+  /** Set for a repair that began, unless it was interrupted. */
+  readonly totals?: RepairTotals;
+  /** Lab time in µs at which it ended. */
   readonly at: LabTime;
 }
 
@@ -154,6 +166,19 @@ export interface Lab extends Reader {
   startLoad(options?: LoadOptions): Promise<string>;
   /** Stops the named load from sending further requests, or all loads if no name is given. */
   stopLoad(name?: string): Promise<void>;
+
+  /**
+   * Writes the node's memtable to an SSTable. Like `compact` and `repair`, it resolves with an outcome even if the node
+   * cannot do it, and waits while the node is paused.
+   */
+  flush(node: string): Promise<OperatorResult>;
+  /** Flushes, and then merges all of the node's SSTables. */
+  compact(node: string): Promise<OperatorResult>;
+  /**
+   * Makes `a` run a two-way anti-entropy round with `b` for each range that both replicate, even with `antiEntropy:
+   * false`. It heals no link.
+   */
+  repair(a: string, b: string): Promise<OperatorResult>;
 
   kill(node: string): Promise<void>;
   start(node: string): Promise<void>;

@@ -4,11 +4,26 @@
 import { toBase64 } from '#base/base64.ts';
 import { append, haveEqualFields } from '#base/collections.ts';
 import { defaultLink } from '#base/default-link.ts';
-import { addTime, type LabTime, labTime, messageId, type NodeId, requestId, usFromMs } from '#base/ids.ts';
+import {
+  addTime,
+  type LabTime,
+  labTime,
+  messageId,
+  type NodeId,
+  type RequestId,
+  requestId,
+  usFromMs,
+} from '#base/ids.ts';
 import { LabError } from '#base/lab-error.ts';
 import { checkQuorum } from '#store/protocol/quorum-levels.ts';
 import type { Settings } from '#store/protocol/settings.ts';
-import type { Command, LoggedCommand, MessageFate, RequestCommand } from '../../cluster/conductor/commands/command';
+import type {
+  Command,
+  LoggedCommand,
+  MessageFate,
+  OperatorCommand,
+  RequestCommand,
+} from '../../cluster/conductor/commands/command';
 import type { OpenedSession, OpenOptions, WakeConditions } from '../../cluster/conductor/conductor-api';
 import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace';
 import type { Inspected, Query } from '../../cluster/wire/inspection';
@@ -46,6 +61,7 @@ import type {
   LabStatus,
   ObservableLab,
   OperationResult,
+  OperatorResult,
   PutOptions,
   Speed,
 } from '../api/lab-api';
@@ -69,6 +85,7 @@ import { CallQueue } from './call-queue';
 import { ClientPrograms } from './client-programs';
 import { LabNodes } from './lab-nodes';
 import { Loads } from './loads';
+import { OperatorCalls } from './operator-calls';
 import { PendingOperations } from './pending-operations';
 
 /** `whenIdle` gives up after this much lab time, because a hint for an unreachable owner may be retried forever. */
@@ -105,6 +122,7 @@ export class ClusterLab implements ObservableLab {
   private readonly operations = new PendingOperations();
   private readonly programs = new ClientPrograms(this.operations);
   private readonly loads: Loads;
+  private readonly operatorCalls: OperatorCalls;
   private readonly queue: CallQueue;
   readonly warnings: Warnings;
   private readonly ringWarnings: RingChangeWarnings;
@@ -160,6 +178,8 @@ export class ClusterLab implements ObservableLab {
       now: this.now,
     });
 
+    this.operatorCalls = new OperatorCalls(port.opening.value.session, (command) => this.queue.submit(command));
+
     this.queue = new CallQueue({
       port: () => this.requireOpenPort(),
       now: this.now,
@@ -169,13 +189,16 @@ export class ClusterLab implements ObservableLab {
       },
       onCall: () => this.endThrottle(),
       isOnDemand: () => this.current.transport === 'on-demand',
-      hasHeldCallers: () => this.current.transport !== 'playing' && (this.operations.someOpen || this.loads.someOpen),
+      hasHeldCallers: () =>
+        this.current.transport !== 'playing' &&
+        (this.operations.someOpen || this.loads.someOpen || this.operatorCalls.someOpen),
       operations: this.operations,
       programs: this.programs,
       abandon: (reason, asked) => {
         const names = [...asked];
         this.operations.abandon(reason, names);
         this.loads.abandon(reason, names);
+        this.operatorCalls.abandon(reason, names);
       },
     });
   }
@@ -197,6 +220,7 @@ export class ClusterLab implements ObservableLab {
     append(lab.queue.log, options.log ?? []);
     // Continue numbering after the replayed commands, so that new ids are unique.
     lab.loads.skipUsedNames(options.log ?? []);
+    lab.operatorCalls.skipUsedNames(options.log ?? []);
     lab.requests = (options.log ?? []).reduce((most, logged) => Math.max(most, requestNumberOf(logged)), 0);
     return lab;
   }
@@ -234,11 +258,7 @@ export class ClusterLab implements ObservableLab {
   load(options: LoadOptions = {}): Promise<LoadResult> {
     return rejectOnThrow(() => {
       const { load, result } = this.loads.beginFinite(options);
-      return AwaitedPromise.of(result, () => {
-        if (!this.loads.isOpen(load)) return;
-        if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(load);
-        this.warnIfPaused(() => this.loads.isOpen(load));
-      });
+      return this.runWhenAwaited(load, result, this.loads);
     });
   }
 
@@ -249,6 +269,13 @@ export class ClusterLab implements ObservableLab {
   }
 
   stopLoad = (name?: string): Promise<void> => this.loads.stop(name);
+
+  flush = (node: string): Promise<OperatorResult> =>
+    this.operate((operation) => ({ kind: 'Flush', operation, node: this.requireNode(node) }));
+  compact = (node: string): Promise<OperatorResult> =>
+    this.operate((operation) => ({ kind: 'Compact', operation, node: this.requireNode(node) }));
+  repair = (a: string, b: string): Promise<OperatorResult> =>
+    this.operate((operation) => ({ kind: 'Repair', operation, node: this.requireNode(a), peer: this.requireNode(b) }));
 
   kill = (node: string): Promise<void> => this.submitNodeCommand('Kill', node);
   start = (node: string): Promise<void> => this.submitNodeCommand('Start', node);
@@ -428,6 +455,7 @@ export class ClusterLab implements ObservableLab {
     this.programs.wake(this.current.now);
     this.operations.abandon(closedError());
     this.loads.abandon(closedError());
+    this.operatorCalls.abandon(closedError());
     this.programs.abandon(closedError());
     this.queue.progress.abandon(closedError());
     this.listeners.emit('status', this.current);
@@ -475,6 +503,22 @@ export class ClusterLab implements ObservableLab {
       if (isNamed) this.advanceForClientPrograms();
       else if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(request);
       this.warnIfPaused(() => this.operations.isOpen(request));
+    });
+  }
+
+  private operate(build: (operation: RequestId) => OperatorCommand): Promise<OperatorResult> {
+    return rejectOnThrow(() => {
+      const { operation, result } = this.operatorCalls.begin(build);
+      return this.runWhenAwaited(operation, result, this.operatorCalls);
+    });
+  }
+
+  /** In on-demand mode, awaiting the returned promise advances the clock until the load or operation has ended. */
+  private runWhenAwaited<T>(name: RequestId, result: Promise<T>, calls: Loads | OperatorCalls): Promise<T> {
+    return AwaitedPromise.of(result, () => {
+      if (!calls.isOpen(name)) return;
+      if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(name);
+      this.warnIfPaused(() => calls.isOpen(name));
     });
   }
 
@@ -567,8 +611,10 @@ export class ClusterLab implements ObservableLab {
     const changed = !haveEqualFields<LabStatus>(status, this.current);
     if (this.current.phase !== 'closed') this.current = status;
     this.resumeAt = resumeAt;
-    for (const event of own)
+    for (const event of own) {
       if (event.kind === 'LoadEnded') this.programs.holdResponse(() => this.loads.end(event.load));
+      if (event.kind === 'OperationEnded') this.programs.holdResponse(() => this.operatorCalls.end(event));
+    }
     for (const reply of replies) this.programs.holdResponse(() => this.operations.handleReply(reply));
     if (!this.shouldHoldResponses(status)) this.programs.wake(status.now);
     if (events.length > 0) this.listeners.emit('events', events);

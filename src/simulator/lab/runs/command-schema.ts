@@ -18,6 +18,10 @@ export const requestName = z
   .string()
   .regex(/^(r[\d.]{1,24}|load[\d.]{1,20}\/.{1,40}\/\d{1,15})$/, 'must be the name of a request: r1, r2, …')
   .transform(requestId);
+export const operationName = z
+  .string()
+  .regex(/^op[\d.]{0,23}\d$/, 'must be the name of an operation: op1, op2, …')
+  .transform(requestId);
 const wholeNumber = z.int().min(0).max(Number.MAX_SAFE_INTEGER);
 
 /** Accepts a Uint8Array as JSON.stringify writes it: `{"0":1,"1":2}`. */
@@ -77,6 +81,9 @@ const command = z.discriminatedUnion('kind', [
     via: maybeNode,
     meanwhile: z.literal(true).optional(),
   }),
+  exactObject('field', { kind: z.literal('Flush'), operation: operationName, node }),
+  exactObject('field', { kind: z.literal('Compact'), operation: operationName, node }),
+  exactObject('field', { kind: z.literal('Repair'), operation: operationName, node, peer: node }),
   nodeCommandSchema('Kill'),
   nodeCommandSchema('Start'),
   nodeCommandSchema('Wipe'),

@@ -13,6 +13,13 @@ export function commandText(command: Command): string {
     case 'Request':
       return requestText(command);
 
+    case 'Flush':
+      return `flush ${command.node}`;
+    case 'Compact':
+      return `compact ${command.node}`;
+    case 'Repair':
+      return `repair ${command.node} with ${command.peer}`;
+
     case 'Kill':
       return `${command.node} crashes`;
     case 'Start':

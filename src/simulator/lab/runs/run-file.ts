@@ -19,7 +19,7 @@ import { sessionsSchema, sessionToJson } from './session-schema';
 
 export const RUN_FORMAT = 'ringside-run';
 /** Each version only added fields (docs/formats.md), so one schema reads them all. */
-export const NEWEST_VERSION = 15;
+export const NEWEST_VERSION = 16;
 const VERSIONS = Array.from({ length: NEWEST_VERSION }, (_, i) => i + 1);
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.

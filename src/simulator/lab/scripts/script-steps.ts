@@ -65,6 +65,9 @@ const STEPS = {
   load: exactObject('field', { load: loadOptionsSchema }),
   startLoad: exactObject('field', { startLoad: loadOptionsSchema }),
   stopLoad: exactObject('field', { stopLoad: z.union([z.literal(true), z.string()]) }),
+  flush: exactObject('field', { flush: node }),
+  compact: exactObject('field', { compact: node }),
+  repair: exactObject('field', { repair: z.tuple([node, node]) }),
   kill: exactObject('field', { kill: node }),
   start: exactObject('field', { start: node }),
   wipe: exactObject('field', { wipe: node }),
@@ -94,6 +97,11 @@ type StepKeyword = keyof typeof STEPS;
 
 export type ScriptStep = z.output<(typeof STEPS)[StepKeyword]>;
 
+export type OperatorStep = z.output<(typeof STEPS)['flush' | 'compact' | 'repair']>;
+
+export const isOperatorStep = (step: ScriptStep): step is OperatorStep =>
+  'flush' in step || 'compact' in step || 'repair' in step;
+
 const LOAD_FIELDS = Object.keys(loadOptionsSchema.shape)
   .map((field) => `${field}?`)
   .join(', ');
@@ -105,6 +113,9 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
   load: `{${LOAD_FIELDS}}`,
   startLoad: `{${LOAD_FIELDS}}`,
   stopLoad: 'true, or the name of a load',
+  flush: 'a node',
+  compact: 'a node',
+  repair: '[node, node]',
   kill: 'a node',
   start: 'a node',
   wipe: 'a node',

@@ -15,8 +15,8 @@ import { checkQuorum, type QuorumOptions, quorumField } from '#store/protocol/qu
 import { settingsFrom } from '#store/protocol/settings.ts';
 import { CONTEXT_SOURCE } from '../api/client-requests';
 import { encodeContext } from '../api/context-token';
-import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult } from '../api/lab-api';
-import { namesAction, readStep, type ScriptStep } from './script-steps';
+import type { ClientPutOptions, GetOptions, Lab, LabClient, OperationResult, OperatorResult } from '../api/lab-api';
+import { isOperatorStep, namesAction, type OperatorStep, readStep, type ScriptStep } from './script-steps';
 
 export type { ScriptStep } from './script-steps';
 
@@ -138,6 +138,12 @@ export function sendRequestStep(
   return undefined;
 }
 
+/** Sends a flush, compaction or repair without awaiting it. */
+export function sendOperatorStep(lab: Lab, step: OperatorStep): Promise<OperatorResult> {
+  if ('flush' in step) return lab.flush(step.flush);
+  return 'compact' in step ? lab.compact(step.compact) : lab.repair(...step.repair);
+}
+
 async function executeStep(
   lab: Lab,
   step: ScriptStep,
@@ -148,6 +154,7 @@ async function executeStep(
   if ('load' in step) await lab.load(step.load);
   else if ('startLoad' in step) await lab.startLoad(step.startLoad);
   else if ('stopLoad' in step) await lab.stopLoad(step.stopLoad === true ? undefined : step.stopLoad);
+  else if (isOperatorStep(step)) await sendOperatorStep(lab, step);
   else if ('kill' in step) await lab.kill(step.kill);
   else if ('start' in step) await lab.start(step.start);
   else if ('wipe' in step) await lab.wipe(step.wipe);

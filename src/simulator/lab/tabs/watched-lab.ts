@@ -145,6 +145,9 @@ export class WatchedLab implements ObservableLab {
   resumeNode = rejectReadOnly;
   setDisk = rejectReadOnly;
   setClock = rejectReadOnly;
+  flush = rejectReadOnly;
+  compact = rejectReadOnly;
+  repair = rejectReadOnly;
   cut = rejectReadOnly;
   heal = rejectReadOnly;
   partition = rejectReadOnly;

@@ -139,6 +139,8 @@ const CLASSES: { readonly [Kind in LabEvent['kind']]: Entry } = {
   NodeResumed: ['fault', 'plain'],
   DiskChanged: ['fault', 'plain'],
   NodeClockSet: ['fault', 'warning'],
+  OperationRequested: ['fault', 'plain'],
+  OperationEnded: ['fault', 'plain'],
   LinkCut: ['fault', 'warning'],
   LinkHealed: ['fault', 'plain'],
   LinkChanged: ['fault', 'plain'],
@@ -148,9 +150,10 @@ export const EVENT_KINDS = Object.keys(CLASSES) as readonly LabEvent['kind'][];
 
 export const classOf = (event: LabEvent): EventClass => CLASSES[event.kind][0];
 
-/** Returns the severity of the event's kind, with two exceptions that depend on the event's outcome. */
+/** Returns the severity of the event's kind, with exceptions that depend on the event's outcome. */
 export function severityOf(event: LabEvent): Severity {
   if (event.kind === 'RequestAnswered' && event.outcome !== 'ok') return 'warning';
-  if (event.kind === 'AntiEntropyEnded' && event.outcome === 'agreed') return 'noise';
+  if (event.kind === 'AntiEntropyEnded' && event.outcome === 'agreed' && !event.requested) return 'noise';
+  if (event.kind === 'OperationEnded' && event.outcome !== 'ok') return 'warning';
   return CLASSES[event.kind][1];
 }

@@ -6,11 +6,12 @@ export function isRoutine(event: LabEvent): boolean {
   switch (event.kind) {
     case 'HeartbeatRaised':
     case 'MembershipMerged':
+      return true;
     case 'AntiEntropyStarted':
     case 'MerkleLevelCompared':
-      return true;
+      return !event.requested;
     case 'AntiEntropyEnded':
-      return event.outcome !== 'exchanged';
+      return event.outcome !== 'exchanged' && !event.requested;
     case 'MessageSent':
     case 'MessageDelivered':
       return isRoutineMessage(event.type);

@@ -42,6 +42,7 @@ const CHANGES_FAULTS: Readonly<Partial<Record<LabEvent['kind'], boolean>> & Reco
   DiskKept: false,
   DiskImported: false,
   ClaimantAppointed: false,
+  OperationRequested: false,
   DiskFull: true,
   DiskHasRoom: true,
   CopiesForgotten: true,

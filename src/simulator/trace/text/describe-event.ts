@@ -3,6 +3,7 @@ import { type EventOf, LAB, type LabEvent } from '../events/event';
 import { CONDUCTOR_DESCRIPTIONS, NETWORK_DESCRIPTIONS } from './lab-text';
 import { LOAD_DESCRIPTIONS } from './load-text';
 import { MEMBERSHIP_DESCRIPTIONS } from './membership-text';
+import { OPERATOR_DESCRIPTIONS } from './operator-text';
 import { REPAIR_DESCRIPTIONS } from './repair-text';
 import { REQUEST_DESCRIPTIONS } from './request-text';
 import { RING_DESCRIPTIONS } from './ring-text';
@@ -15,6 +16,7 @@ const DESCRIPTIONS: Descriptions<LabEvent> = {
   ...CONDUCTOR_DESCRIPTIONS,
   ...LOAD_DESCRIPTIONS,
   ...MEMBERSHIP_DESCRIPTIONS,
+  ...OPERATOR_DESCRIPTIONS,
   ...REPAIR_DESCRIPTIONS,
   ...REQUEST_DESCRIPTIONS,
   ...RING_DESCRIPTIONS,

@@ -2,6 +2,7 @@
 import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event';
 import type { EventOf } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
+import { operationText } from './operator-text';
 import { type Descriptions, explainDiskKept } from './shared-text';
 import { countText, percentText, sizeText, timeSpanText } from './units';
 
@@ -58,6 +59,8 @@ export const CONDUCTOR_DESCRIPTIONS: Descriptions<ConductorEvent> = {
   DiskChanged: (event) =>
     `The disk of ${event.subject} now takes ${event.latency.minMs}–${event.latency.maxMs} ms for each access`,
   NodeClockSet: (event) => `The clock of ${event.subject} now ${clockSkewText(event)}`,
+
+  OperationRequested: (event) => `A ${operationText(event)} is requested (${event.operation})`,
 
   LinkCut: (event) => `The link ${event.from} → ${event.to} is cut`,
   LinkHealed: (event) => `The link ${event.from} → ${event.to} is healed`,

@@ -8,11 +8,11 @@ export const STORAGE_DESCRIPTIONS: Descriptions<StorageEvent> = {
   LogAppended: (event, who) =>
     `${who} appended ${countText(event.records, 'record')} (${sizeText(event.bytes)}) to its log; the memtable holds ${sizeText(event.memtableBytes)} of ${sizeText(event.memtableLimitBytes)}`,
   MemtableRotated: (event, who) =>
-    `${who} has a full memtable (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is now immutable, and log ${event.newLog} succeeds log ${event.oldLog}`,
+    `${who} ${event.requested ? 'flushes its memtable on request' : 'has a full memtable'} (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is now immutable, and log ${event.newLog} succeeds log ${event.oldLog}`,
   TableWritten: (event, who) =>
     `${who} wrote table ${event.table} at level ${event.level}: ${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}, ${event.smallest} to ${event.largest}`,
   CompactionStarted: (event, who) =>
-    `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${event.because === 'level-0-full' ? 'level 0 has too many tables' : `level ${event.level} is too large`}`,
+    `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${compactionReasonText(event)}`,
   CompactionEnded: (event, who) =>
     `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${droppedVersionsText(event)}`,
   CompactionAbandoned: (event, who) =>
@@ -28,6 +28,11 @@ export const STORAGE_DESCRIPTIONS: Descriptions<StorageEvent> = {
     `${who} opened its engine: ${countText(event.tables.length, 'table')}, ${countText(event.records, 'record')} from ${countText(event.logs, 'log')}${tornTailText(event.droppedBytes)}${lostLogBytesText(event.lostBytes)}${orphansText(event.orphans)}`,
   CorruptionFound: (event, who) => `${who} found corruption: ${event.where} ${event.detail}`,
 };
+
+function compactionReasonText({ because, level }: EventOf<'CompactionStarted'>): string {
+  if (because === 'requested') return 'a compaction was requested';
+  return because === 'level-0-full' ? 'level 0 has too many tables' : `level ${level} is too large`;
+}
 
 function readPathText(event: EventOf<'ReadServed'>): string {
   if (event.memtable !== 'miss') return memtableHitText('the memtable', event.memtable);

@@ -25,7 +25,7 @@ export interface FlushView {
 }
 
 export interface RunningCompactionView {
-  readonly because: 'level-0-full' | 'level-too-large';
+  readonly because: 'level-0-full' | 'level-too-large' | 'requested';
   readonly level: number;
   readonly outputLevel: number;
   readonly inputs: readonly { readonly table: number; readonly level: number }[];

@@ -14,7 +14,7 @@ const FAST_INTERVAL_FRACTION = 0.1;
 
 /** Schedules the first round. The delay is derived from the node's name, so that nodes are staggered. */
 export function startAntiEntropy(core: Core, hasLostData: boolean): void {
-  if (core.merkleIndex === undefined) return;
+  if (!core.settings.antiEntropy) return;
   const intervalUs = usFromMs(core.settings.antiEntropyIntervalMs);
   const part = Number(BigInt.asUintN(64, murmur3Token(utf8(core.self))) % BigInt(intervalUs));
   scheduleTick(core, 1 + (hasLostData ? 0 : part));

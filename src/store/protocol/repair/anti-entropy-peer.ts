@@ -72,7 +72,7 @@ function treeIfLayoutMatches(
   const range = rangesOf(core.ring, core.settings.n)
     .ofNode(core.self)
     .find((one) => one.name === name && one.layout === layout);
-  return range === undefined ? undefined : core.merkleIndex?.treeFor(core.ring, range);
+  return range === undefined ? undefined : core.merkleIndex.treeFor(core.ring, range);
 }
 
 /** Merges the received versions and, once they are durable, responds with those that the initiator lacks. */

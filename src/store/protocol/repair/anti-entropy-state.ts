@@ -1,6 +1,7 @@
 // A node's anti-entropy state (rule 30): the current round and its position in the cycle of (range, peer) pairs.
 import type { LabTime, NodeId } from '#base/ids.ts';
 import type { Message } from '../messages';
+import type { RepairRequest, RepairTotals } from '../operator/operation';
 import type { KeyRange } from '../ring/ranges';
 import type { Ring } from '../ring/ring';
 import type { DifferingKey, MerkleNode } from './comparison';
@@ -12,12 +13,17 @@ export interface RangePeerPair {
 
 export type RoundRequest = Extract<Message, { readonly kind: 'CompareMerkle' | 'ListBucket' | 'ExchangeCopies' }>;
 
+/** `agreed`: the roots matched. `silent`: the peer timed out. `other-ring`: the ring differs or has changed. */
+export type RoundOutcome = 'agreed' | 'exchanged' | 'silent' | 'other-ring';
+
 export interface Round extends RangePeerPair {
   /** The round's ID, such as `n1.2.7`: node, incarnation and round number. */
   readonly round: string;
   /** The ring when the round began. The round ends if the ring changes. */
   readonly ring: Ring;
   readonly beganAt: LabTime;
+  /** True for a round of an operator's repair, which is no part of the cycle. */
+  readonly isRequested: boolean;
   /** The sequence number of the current request. Responses to earlier ones are ignored. */
   step: number;
   /** The request awaiting a response; undefined during local work. */
@@ -40,8 +46,21 @@ export interface Round extends RangePeerPair {
   fullCopyBytes: number;
 }
 
+export interface RunningRepair {
+  readonly peer: NodeId;
+  readonly requests: readonly RepairRequest[];
+  /** The ring when the repair began, and the ranges that both nodes replicate in it. */
+  readonly ring: Ring;
+  readonly ranges: readonly KeyRange[];
+  totals: RepairTotals;
+}
+
 export interface AntiEntropyState {
   round: Round | undefined;
+  /** The operator's repair to which `round` belongs. */
+  repair: RunningRepair | undefined;
+  /** The repairs that wait for `round` to end, oldest first: at most one for each peer. */
+  readonly waitingRepairs: Map<NodeId, RepairRequest[]>;
   /** Rounds begun since this node started. */
   rounds: number;
   /** The ring from which `ranges` was computed. A different ring triggers a recomputation. */
@@ -58,6 +77,8 @@ export interface AntiEntropyState {
 
 export const newAntiEntropyState = (): AntiEntropyState => ({
   round: undefined,
+  repair: undefined,
+  waitingRepairs: new Map(),
   rounds: 0,
   ring: undefined,
   ranges: [],

@@ -9,15 +9,17 @@ import { assertUnreachable } from '#base/assert.ts';
 import { type NodeId, usFromMs } from '#base/ids.ts';
 import { type Core, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
+import type { RepairRequest } from '../operator/operation';
 import { mergeIntoReplica } from '../replica/replica';
 import { nextPair, scheduleRetryTick, scheduleTickAfterRound } from './anti-entropy-cycle';
-import type { RangePeerPair, Round, RoundRequest } from './anti-entropy-state';
+import type { RangePeerPair, Round, RoundOutcome, RoundRequest } from './anti-entropy-state';
 import type { DifferingKey, MerkleNode } from './comparison';
-import type { MerkleIndex } from './merkle-index';
 import { formatHash, type MerkleTree } from './merkle-tree';
 import { sizeOfMessage } from './message-size';
+import type { RoundFields } from './repair-events';
 import type { AnswerBucket, AnswerMerkle, ReturnCopies } from './repair-messages';
 import { readReplicaBatch, splitBatch } from './replica-batch';
+import { nextRequestedPair, queueRepair, recordRequestedRound } from './requested-repairs';
 
 export const MAX_KEYS_PER_LISTING = 256;
 
@@ -26,17 +28,32 @@ const MAX_KEYS_PER_EXCHANGE = 32;
 /** How many times a request is sent before the round is abandoned. */
 const MAX_ATTEMPTS = 3;
 
-/** Begins a round with the next (range, peer) pair whose peer is healthy. If there is none, waits for the next tick. */
+/**
+ * Begins a round with the next (range, peer) pair whose peer is healthy. If there is none, or an operator's repair is
+ * running, waits for the next tick.
+ */
 export function onAntiEntropyTick(core: Core, number: number): void {
-  const { merkleIndex, antiEntropy } = core;
-  if (merkleIndex === undefined || number !== antiEntropy.tick || antiEntropy.round !== undefined) return;
-  const pair = isDiskFull(core) ? undefined : nextPair(core); // with a full disk, only respond to other nodes' rounds
+  const { tick, round } = core.antiEntropy;
+  if (number !== tick || round?.isRequested === false) return;
+  const mustWait = round !== undefined || isDiskFull(core); // with a full disk, only respond to other nodes' rounds
+  const pair = mustWait ? undefined : nextPair(core);
   if (pair === undefined) scheduleRetryTick(core);
-  else beginRound(core, merkleIndex, pair);
+  else beginRound(core, pair);
 }
 
-function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: RangePeerPair): void {
-  const { tree, sizeBytes } = merkleIndex.treeFor(core.ring, range);
+/** Starts an operator's repair now, or when the running round ends. REQUIRES: the disk is not full. */
+export function requestRepair(core: Core, request: RepairRequest): void {
+  queueRepair(core, request);
+  if (core.antiEntropy.round === undefined) beginRequestedRound(core);
+}
+
+function beginRequestedRound(core: Core): void {
+  const pair = nextRequestedPair(core);
+  if (pair !== undefined) beginRound(core, pair);
+}
+
+function beginRound(core: Core, { range, peer }: RangePeerPair): void {
+  const { tree, sizeBytes } = core.merkleIndex.treeFor(core.ring, range);
   core.antiEntropy.rounds += 1;
   const round: Round = {
     range,
@@ -44,6 +61,7 @@ function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: Range
     round: `${core.self}.${core.incarnation}.${core.antiEntropy.rounds}`,
     ring: core.ring,
     beganAt: core.now,
+    isRequested: core.antiEntropy.repair !== undefined,
     step: 0,
     pendingRequest: undefined,
     attempts: 0,
@@ -65,14 +83,14 @@ function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: Range
   requestHashComparison(core, round, 0, [{ index: 0, hash: tree.hash(0, 0) }]);
 }
 
-const roundEventFields = ({ round, peer, range }: Round): { round: string; peer: NodeId; range: string } => ({
+const roundEventFields = ({ round, peer, range, isRequested }: Round): RoundFields => ({
   round,
   peer,
   range: range.name,
+  ...(isRequested && { requested: true }),
 });
 
-const treeOf = (core: Core, round: Round): MerkleTree | undefined =>
-  core.merkleIndex?.treeFor(round.ring, round.range).tree;
+const treeOf = (core: Core, round: Round): MerkleTree => core.merkleIndex.treeFor(round.ring, round.range).tree;
 
 function requestHashComparison(core: Core, round: Round, level: number, nodes: readonly MerkleNode[]): void {
   round.nodes = nodes;
@@ -141,7 +159,7 @@ export function onRoundResponse(core: Core, from: NodeId, response: AnswerMerkle
 function onMerkleResponse(core: Core, round: Round, level: number, { differing, rangeBytes }: AnswerMerkle): void {
   round.fullCopyBytes = Math.max(round.fullCopyBytes, rangeBytes);
   const tree = treeOf(core, round);
-  if (differing === undefined || tree === undefined) {
+  if (differing === undefined) {
     endRound(core, round, 'other-ring');
     return;
   }
@@ -172,7 +190,7 @@ function onMerkleResponse(core: Core, round: Round, level: number, { differing, 
 function listNextBucket(core: Core, round: Round): void {
   const [bucket] = round.buckets;
   const tree = treeOf(core, round);
-  if (bucket === undefined || tree === undefined) {
+  if (bucket === undefined) {
     endRound(core, round, 'exchanged');
     return;
   }
@@ -259,7 +277,7 @@ function onReturnedVersions(core: Core, round: Round, { entries, repaired, left 
   }
 }
 
-function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 'silent' | 'other-ring'): void {
+function endRound(core: Core, round: Round, outcome: RoundOutcome): void {
   const { hashes, keys, repairedHere, repairedThere, sentBytes, fullCopyBytes } = round;
   trace(core, {
     kind: 'AntiEntropyEnded',
@@ -273,10 +291,9 @@ function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 's
     fullCopyBytes,
   });
   core.antiEntropy.round = undefined;
-  scheduleTickAfterRound(
-    core,
-    round,
-    outcome === 'agreed' || outcome === 'exchanged',
-    repairedHere + repairedThere > 0,
-  );
+
+  const isCompared = outcome === 'agreed' || outcome === 'exchanged';
+  if (round.isRequested) recordRequestedRound(core, round, outcome);
+  else scheduleTickAfterRound(core, round, isCompared, repairedHere + repairedThere > 0);
+  beginRequestedRound(core);
 }

@@ -1,45 +1,41 @@
 // Trace events for anti-entropy and tombstone purging.
 import type { NodeId } from '#base/ids.ts';
 import type { Dot } from '../versions/clock';
+import type { RoundOutcome } from './anti-entropy-state';
 import type { ComparedNode, DifferingKey } from './comparison';
 
+export interface RoundFields {
+  readonly round: string;
+  readonly peer: NodeId;
+  /** The range's name, which is its sorted home replicas: `n1,n2,n4`. */
+  readonly range: string;
+  /** Set for a round of an operator's repair. Scheduled rounds omit it. */
+  readonly requested?: true;
+}
+
 export type RepairEvent =
-  | {
+  | (RoundFields & {
       readonly kind: 'AntiEntropyStarted';
-      readonly round: string;
-      readonly peer: NodeId;
-      /** The range's name, which is its sorted home replicas: `n1,n2,n4`. */
-      readonly range: string;
       /** The number of keys that this node holds in the range. */
       readonly keys: number;
       readonly buckets: number;
-    }
-  | {
+    })
+  | (RoundFields & {
       readonly kind: 'MerkleLevelCompared';
-      readonly round: string;
-      readonly peer: NodeId;
-      readonly range: string;
       /** The tree level: 0 is the root, and the last level's nodes are the buckets. */
       readonly level: number;
       readonly nodes: readonly ComparedNode[];
-    }
-  | {
+    })
+  | (RoundFields & {
       readonly kind: 'BucketsExchanged';
-      readonly round: string;
-      readonly peer: NodeId;
-      readonly range: string;
       readonly buckets: readonly number[];
       /** The number of keys that the two sides together listed with their digests. */
       readonly keys: number;
       readonly differing: readonly DifferingKey[];
-    }
-  | {
+    })
+  | (RoundFields & {
       readonly kind: 'AntiEntropyEnded';
-      readonly round: string;
-      readonly peer: NodeId;
-      readonly range: string;
-      /** `agreed`: the roots matched. `silent`: the peer timed out. `other-ring`: the ring differs or has changed. */
-      readonly outcome: 'agreed' | 'exchanged' | 'silent' | 'other-ring';
+      readonly outcome: RoundOutcome;
       readonly repairedHere: number;
       readonly repairedThere: number;
       /** The number of tree nodes compared. */
@@ -50,7 +46,7 @@ export type RepairEvent =
       readonly sentBytes: number;
       /** The bytes needed to send the whole range once. */
       readonly fullCopyBytes: number;
-    }
+    })
   | {
       readonly kind: 'TombstoneReaped';
       readonly key: string;

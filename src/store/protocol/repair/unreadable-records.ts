@@ -60,8 +60,8 @@ export function treatUnreadableAsAbsent(core: Core, key: string, result: Storage
 type Scanned = Extract<StorageResult, { readonly kind: 'Scanned' }>;
 
 /**
- * Returns a scan's result after reporting any damaged blocks that it skipped. Keys that the Merkle index lists but the
- * scan did not return are treated as unreadable.
+ * Returns a scan's result after reporting any damaged blocks that it skipped. With anti-entropy, keys that the Merkle
+ * index lists but the scan did not return are treated as unreadable.
  */
 export function handleScanResult(core: Core, after: string, result: StorageResult): Scanned {
   assert(result.kind === 'Scanned', 'a scan must skip damaged blocks instead of failing');
@@ -79,8 +79,10 @@ function reportScanDamage(core: Core, after: string, { records, next, damage }: 
     persistDataLoss(core, lossRecords);
     return;
   }
+  if (!core.settings.antiEntropy) return;
+
   const found = new Set(records.map(({ key }) => key));
-  for (const key of core.merkleIndex?.keysBetween(after, next) ?? []) {
+  for (const key of core.merkleIndex.keysBetween(after, next)) {
     if (!found.has(dataKey(key))) traceUnreadable(core, key, 'copy', failures[0] as StorageResult);
   }
 }
@@ -111,7 +113,7 @@ function reasonOf(result: StorageResult): Reason {
 export function traceUnreadable(core: Core, key: string, what: UnreadableRecord, result: StorageResult): void {
   probe('copy-unreadable');
   if (what === 'copy') {
-    core.merkleIndex?.delete(key);
+    core.merkleIndex.delete(key);
     core.unreadableKeys.add(key);
     dropOldest(core.unreadableKeys, MAX_UNREADABLE_KEYS);
   }

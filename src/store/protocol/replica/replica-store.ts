@@ -40,8 +40,8 @@ export function writeReplica(
   lock.write([entry, ...also], emitWritten, () => {
     core.unreadableKeys.delete(key);
     if (core.unverified.has(key)) markUnverified(core.unverified, key, set);
-    if (set === undefined) core.merkleIndex?.delete(key);
-    else core.merkleIndex?.put(key, set, entry.value?.length ?? 0);
+    if (set === undefined) core.merkleIndex.delete(key);
+    else core.merkleIndex.put(key, set, entry.value?.length ?? 0);
     indexTombstone(core, key, set);
   });
 }
@@ -71,7 +71,7 @@ export function indexTombstone(core: Core, key: string, set: VersionSet | undefi
 
 /** Adds a key back to the indexes if an earlier failed read removed it. */
 export function reindexReplica(core: Core, key: string, set: VersionSet): void {
-  if (core.merkleIndex?.has(key) !== false) return;
+  if (core.merkleIndex.has(key)) return;
   core.merkleIndex.put(key, set, encodeSet(set).length);
-  indexTombstone(core, key, set);
+  if (core.settings.antiEntropy) indexTombstone(core, key, set);
 }

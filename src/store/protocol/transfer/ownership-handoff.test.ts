@@ -57,6 +57,7 @@ it('a leaving node hands off all its keys even if there are more than it can tra
   );
   const node = createLeavingNode([], (command) => {
     if (command.kind === 'Read') return { kind: 'Read', values: command.keys.map((key) => disk.get(key)) };
+    if (command.kind !== 'Scan') throw new Error(`Unexpected ${command.kind}`);
     const behind = [...disk].filter(([key]) => key > command.after).map(([key, value]) => ({ key, value }));
     const records = behind.slice(0, command.count);
     const next = records.length === behind.length ? undefined : records.at(-1)?.key;

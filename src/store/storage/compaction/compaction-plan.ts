@@ -18,7 +18,7 @@ const LEVEL_0_TABLE_BYTES = 16 * 1024 * 1024;
 /** An output table may overlap at most this many tables' worth of the level below. This bounds later compactions. */
 export const GRANDPARENT_TABLES = 10;
 
-type CompactionReason = 'level-0-full' | 'level-too-large';
+export type CompactionReason = 'level-0-full' | 'level-too-large' | 'requested';
 
 export interface CompactionPlan {
   because: CompactionReason;
@@ -51,6 +51,15 @@ const levelLimitBytes = (level: number, tableBytes: number): number =>
 export function planCompaction(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {
   const plan = limits.style === 'levelled' ? planLevelled(levels, limits) : planTiered(levels, limits);
   return plan ?? (limits.damaged.size > 0 ? planWithinLevel0(levels[0] ?? [], limits) : undefined);
+}
+
+/** Plans a major compaction: all tables go into the deepest used level, at least 1. Undefined without tables. */
+export function planMajorCompaction(levels: Levels): CompactionPlan | undefined {
+  const inputs = levels.flat();
+  const first = inputs[0];
+  const last = inputs.at(-1);
+  if (!first || !last) return undefined;
+  return { because: 'requested', level: first.level, outputLevel: Math.max(1, last.level), inputs, isMove: false };
 }
 
 function planLevelled(levels: Levels, limits: PlanLimits): CompactionPlan | undefined {

@@ -12,7 +12,7 @@ import type { EngineParts } from '../persistence/recovery';
 import { summariseTable } from '../sstable/table-summary';
 import type { LevelSize, StorageEvent } from '../storage-event';
 import { CompactionJob } from './compaction-job';
-import { type CompactionPlan, type CompactionStyle, planCompaction } from './compaction-plan';
+import { type CompactionPlan, type CompactionStyle, planCompaction, planMajorCompaction } from './compaction-plan';
 
 /** Each append compacts STEP_BYTES plus STEP_FACTOR times its own size. */
 const STEP_BYTES = 16 * 1024;
@@ -29,6 +29,9 @@ export interface CompactorOptions {
   style: CompactionStyle;
   tableBytes: number;
 }
+
+/** `corrupt`: an input has a corrupt block, so all tables stay as they were. */
+export type MajorCompactionResult = 'ok' | 'nothing-to-do' | 'corrupt';
 
 export class Compactor {
   /** Totals since the engine was opened. */
@@ -65,6 +68,21 @@ export class Compactor {
     }
   }
 
+  /** Completes the running compaction, if there is one, and starts no other. */
+  *finishRunningJob(): Steps<void> {
+    if (this.job) yield* this.advanceJob(this.job, Number.POSITIVE_INFINITY);
+  }
+
+  /** Merges all tables into one sorted run. Even a single table is rewritten, because it may hold tombstones. */
+  *compactAll(): Steps<MajorCompactionResult> {
+    yield* this.finishRunningJob();
+    const plan = planMajorCompaction(this.parts.manifest.levels);
+    if (!plan) return 'nothing-to-do';
+
+    const handled = yield* this.advanceJob(this.startJob(plan), Number.POSITIVE_INFINITY);
+    return handled === undefined ? 'corrupt' : 'ok';
+  }
+
   /** Cancels the running compaction and deletes its outputs. */
   abandon(): void {
     for (const { table } of this.job?.outputs ?? []) this.parts.tables.deleteWhenUnpinned(table);
@@ -76,23 +94,30 @@ export class Compactor {
     while (left > 0) {
       const job = this.job ?? this.startNextJob();
       if (!job) return;
-      try {
-        const handled = yield* job.advance(left);
-        if (handled < left) this.installResult(job);
-        left -= Math.max(1, handled);
-      } catch (thrown) {
-        if (thrown instanceof CorruptionError) this.abandonOnCorruption(job, thrown);
-        else {
-          this.abandon(); // cannot resume: the job has already skipped the unreadable entries
-          throw thrown;
-        }
+      const handled = yield* this.advanceJob(job, left);
+      if (handled !== undefined) left -= Math.max(1, handled);
+    }
+  }
+
+  // Installs the job's result if it finishes. Returns the bytes processed, or undefined if it found corruption.
+  private *advanceJob(job: CompactionJob, bytes: number): Steps<number | undefined> {
+    try {
+      const handled = yield* job.advance(bytes);
+      if (handled < bytes) this.installResult(job);
+      return handled;
+    } catch (thrown) {
+      if (thrown instanceof CorruptionError) {
+        this.abandonOnCorruption(job, thrown);
+        return undefined;
       }
+      this.abandon(); // cannot resume: the job has already skipped the unreadable entries
+      throw thrown;
     }
   }
 
   // Starts the next compaction job, after performing any trivial moves. Returns undefined if no compaction is needed.
   private startNextJob(): CompactionJob | undefined {
-    const { manifest, tables, compression } = this.parts;
+    const { manifest } = this.parts;
     const { style, tableBytes } = this.options;
     while (this.settledLevels !== manifest.levels) {
       const { levels, pointers } = manifest;
@@ -101,18 +126,22 @@ export class Compactor {
         this.settledLevels = manifest.levels;
         return undefined;
       }
-      if (plan.isMove) {
-        this.moveTable(plan);
-        continue;
-      }
-      const oldestSnapshot = this.snapshots.oldestSequence(manifest.lastSequence);
-      this.job = new CompactionJob(plan, { manifest, tables, compression, tableBytes, oldestSnapshot });
-      const { because, level, outputLevel, inputs } = plan;
-      const bytes = totalTableBytes(inputs);
-      this.onEvent({ kind: 'CompactionStarted', because, level, outputLevel, inputs: placesOf(inputs), bytes });
-      return this.job;
+      if (!plan.isMove) return this.startJob(plan);
+      this.moveTable(plan);
     }
     return undefined;
+  }
+
+  private startJob(plan: CompactionPlan): CompactionJob {
+    const { manifest, tables, compression } = this.parts;
+    const { tableBytes } = this.options;
+    const oldestSnapshot = this.snapshots.oldestSequence(manifest.lastSequence);
+    this.job = new CompactionJob(plan, { manifest, tables, compression, tableBytes, oldestSnapshot });
+
+    const { because, level, outputLevel, inputs } = plan;
+    const bytes = totalTableBytes(inputs);
+    this.onEvent({ kind: 'CompactionStarted', because, level, outputLevel, inputs: placesOf(inputs), bytes });
+    return this.job;
   }
 
   // One MANIFEST record adds the outputs and removes the inputs atomically.

@@ -1,12 +1,12 @@
 // One node's LSM engine (rules 34 to 37; leveldb doc/impl.md): commit log, memtable, immutable memtable and SSTables.
 //
 // Its events and bytes depend only on the order of calls, never on commit timing or disk speed: calls are serialised,
-// appends alone trigger flushes, and commits only make data durable.
+// only appends and `flush` trigger flushes, and commits only make data durable.
 import { LabError } from '#base/lab-error.ts';
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '#base/maybe-promise.ts';
 import { spaceAmplification } from '#base/space-amplification.ts';
 import type { CompactionStyle } from '../compaction/compaction-plan';
-import { Compactor } from '../compaction/compactor';
+import { Compactor, type MajorCompactionResult } from '../compaction/compactor';
 import { type Disk, type DiskSession, isDiskFull } from '../disk/disk';
 import type { Compression } from '../format/compression';
 import { prefixBounds, type RangeBounds } from '../format/key-range';
@@ -73,6 +73,15 @@ export interface Engine {
    * atomic batch of deletions. Above 100,000 keys it fails with LabError 'range-too-large' and deletes nothing.
    */
   deleteRange(options: RangeOptions): MaybePromise<number>;
+  /**
+   * Writes the memtables to SSTables, and returns false if they are empty. Like the next two calls, it is durable after
+   * the next commit.
+   */
+  flush(): MaybePromise<boolean>;
+  /** Completes the running compaction, if there is one. */
+  finishCompaction(): MaybePromise<void>;
+  /** Merges all SSTables into one sorted run. It does not flush. */
+  compactAll(): MaybePromise<MajorCompactionResult>;
   /**
    * Resolves when all earlier appends are durable. Calls made while a transaction is in flight share the next one.
    *
@@ -155,10 +164,21 @@ class LsmEngine implements Engine {
   constructor(private readonly components: EngineComponents) {}
 
   append(batch: readonly BatchEntry[]): MaybePromise<void> {
-    return this.serialise(() => {
-      this.components.commits.throwIfFailed();
-      if (batch.length > 0) return this.components.path.append(batch);
+    return this.write((path) => {
+      if (batch.length > 0) return path.append(batch);
     });
+  }
+
+  flush(): MaybePromise<boolean> {
+    return this.write((path) => path.flushNow());
+  }
+
+  finishCompaction(): MaybePromise<void> {
+    return this.write(({ compactor }) => runSteps(compactor.finishRunningJob()));
+  }
+
+  compactAll(): MaybePromise<MajorCompactionResult> {
+    return this.write(({ compactor }) => runSteps(compactor.compactAll()));
   }
 
   deleteRange(options: RangeOptions): MaybePromise<number> {
@@ -233,6 +253,13 @@ class LsmEngine implements Engine {
   private serialise<T>(call: () => MaybePromise<T>): MaybePromise<T> {
     this.assertOpen();
     return this.calls.run(call);
+  }
+
+  private write<T>(call: (path: WritePath) => MaybePromise<T>): MaybePromise<T> {
+    return this.serialise(() => {
+      this.components.commits.throwIfFailed();
+      return call(this.components.path);
+    });
   }
 
   private getNow(key: Uint8Array, sequence: number | undefined): MaybePromise<Uint8Array | undefined> {

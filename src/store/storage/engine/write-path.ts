@@ -1,5 +1,6 @@
 // The write path (rule 34; leveldb db/db_impl.cc). A batch goes to the commit log and memtable; a full memtable becomes
-// immutable and is then flushed to a table. Only appends trigger these steps, so they are deterministic.
+// immutable and is then flushed to a table. Only appends and flush requests trigger these steps, so they are
+// deterministic.
 import { assert } from '#base/assert.ts';
 import type { MaybePromise } from '#base/maybe-promise.ts';
 import type { Compactor } from '../compaction/compactor';
@@ -28,6 +29,11 @@ interface Immutable {
   readonly log: OpenLog;
   readonly draft: TableDraft;
 }
+
+/** Extra fields for the events of a flush. */
+type FlushCause = { requested?: true };
+
+const REQUESTED: FlushCause = { requested: true };
 
 export class WritePath {
   /** The full memtable, from its rotation until its flush. */
@@ -67,12 +73,22 @@ export class WritePath {
     return this.compactor.afterAppend(bytes);
   }
 
+  /** Flushes the immutable memtable and then the active one. Returns false if neither has an entry. */
+  flushNow(): boolean {
+    const { immutable } = this;
+    if (immutable) this.flush(immutable, REQUESTED);
+    if (this.parts.memtable.entries === 0) return immutable !== undefined;
+
+    this.flush(this.rotateMemtable(REQUESTED), REQUESTED);
+    return true;
+  }
+
   /** Builds part of the immutable memtable's SSTable during a commit of `bytes`, to spread out the flush's work. */
   buildPendingTable(bytes: number): void {
     this.immutable?.draft.advanceByBytes(DRAFT_FACTOR * bytes);
   }
 
-  private rotateMemtable(): void {
+  private rotateMemtable(cause?: FlushCause): Immutable {
     assert(this.immutable === undefined, 'a memtable must be flushed before the next one is rotated (rule 34)');
 
     const { memtable, log, manifest } = this.parts;
@@ -86,13 +102,15 @@ export class WritePath {
       bytes: memtable.bytes,
       oldLog: log.file,
       newLog,
+      ...cause,
     });
+    return this.immutable;
   }
 
-  private flush({ draft, log }: Immutable): void {
+  private flush({ draft, log }: Immutable, cause?: FlushCause): void {
     const written = flushMemtable(this.parts, draft, log.file, this.parts.log.file);
     this.totals.flushBytes += written.bytes;
-    this.onEvent(written);
+    this.onEvent({ ...written, ...cause });
     this.immutable = undefined;
   }
 }

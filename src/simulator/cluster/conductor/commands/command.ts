@@ -12,6 +12,7 @@ import type { ClockChange } from '../../wire/node-clock';
 
 export type Command =
   | RequestCommand
+  | OperatorCommand
   | { readonly kind: 'Kill'; readonly node: NodeId }
   | { readonly kind: 'Start'; readonly node: NodeId }
   /** Deletes the node's disk; a live node is killed first and started again. */
@@ -37,6 +38,13 @@ export type Command =
   | { readonly kind: 'Load'; readonly plan: LoadPlan }
   /** Has no effect if the load has ended. */
   | { readonly kind: 'StopLoad'; readonly load: RequestId };
+
+/** `operation` names the command in its events, and differs from that of every unfinished one. */
+export type OperatorCommand =
+  | { readonly kind: 'Flush'; readonly operation: RequestId; readonly node: NodeId }
+  | { readonly kind: 'Compact'; readonly operation: RequestId; readonly node: NodeId }
+  /** `node` runs one anti-entropy round with `peer` for each range that both replicate. */
+  | { readonly kind: 'Repair'; readonly operation: RequestId; readonly node: NodeId; readonly peer: NodeId };
 
 /** A node added after the cluster was created. */
 export interface AddedNode {

@@ -29,6 +29,8 @@ export function* checkCommands(state: ClusterState, commands: readonly Command[]
       throw new LabError('no-such-message', `The message ${command.id} is not in flight: it has arrived, or was lost.`);
     if (command.kind === 'Load' && state.loads.isRunning(command.plan.load))
       throw new LabError('duplicate-load', `${command.plan.load} is already running.`);
+    if ('operation' in command && state.operations.isOpen(command.operation))
+      throw new LabError('duplicate-request', `Operation ${command.operation} is already in progress.`);
     if (command.kind !== 'Request') continue;
     const { request } = command.request;
     if (requestIds.has(request) || state.router.isOpen(request)) {
@@ -86,6 +88,9 @@ function checkArguments({ roster, options }: ClusterState, command: Command, add
   if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
   }
+  if (command.kind === 'Repair' && command.node === command.peer) {
+    throw new LabError('bad-arguments', `A repair compares two different nodes, but both are ${command.node}.`);
+  }
   if ('links' in command && command.links.some(({ from, to }) => from === to)) {
     throw new LabError('bad-link', 'A link must connect two different nodes.');
   }
@@ -110,6 +115,12 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
   switch (command.kind) {
     case 'Request':
       state.router.submit(command, at);
+      return;
+
+    case 'Flush':
+    case 'Compact':
+    case 'Repair':
+      state.operations.submit(command, at);
       return;
 
     case 'Kill':
@@ -245,7 +256,11 @@ export function nodesNamedIn(command: Command): NodeId[] {
     case 'SetDisk':
     case 'SetClock':
     case 'RemoveNode':
+    case 'Flush':
+    case 'Compact':
       return [command.node];
+    case 'Repair':
+      return [command.node, command.peer];
     case 'AddNode':
       return command.replaces === undefined ? [command.seed] : [command.seed, command.replaces];
     case 'Cut':

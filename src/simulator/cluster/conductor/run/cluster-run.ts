@@ -150,19 +150,24 @@ export class ClusterRun {
     return this.#state.router.closedCount;
   }
 
-  /** True if the request, or the load generator run, with this ID is still in progress. */
+  /** True if the request, load or operation with this ID is still in progress. */
   isOpen(request: RequestId): boolean {
-    return this.#state.router.isOpen(request) || this.#state.loads.isRunning(request);
+    const { router, loads, operations } = this.#state;
+    return router.isOpen(request) || loads.isRunning(request) || operations.isOpen(request);
   }
 
   isAnswered(request: RequestId): boolean {
     return this.#state.router.isAnswered(request);
   }
 
-  /** The paused node, if any, that keeps a request or load from finishing. */
+  /** The paused node, if any, that keeps a request, load or operation from finishing. */
   blockingPausedNode(request: RequestId): NodeId | undefined {
-    const { router, loads } = this.#state;
-    return router.blockingPausedNode(request) ?? loads.pausedNodeBlockingLoad(request, this.#now);
+    const { router, loads, operations } = this.#state;
+    return (
+      router.blockingPausedNode(request) ??
+      operations.blockingPausedNode(request) ??
+      loads.pausedNodeBlockingLoad(request, this.#now)
+    );
   }
 
   /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */

@@ -19,6 +19,7 @@ import { HeldHints } from '../state/held-hints';
 import { type InFlightMessage, InFlightMessages, messageEventFields } from '../state/in-flight-messages';
 import { LinkTable } from '../state/link-table';
 import { LoadTracker } from '../state/load-tracker';
+import { OpenOperations } from '../state/open-operations';
 import { ResurrectionTracker } from '../state/resurrection-tracker';
 import { RingTracker } from '../state/ring-tracker';
 import { type NodeRecord, Roster } from '../state/roster';
@@ -74,6 +75,7 @@ export class ClusterState {
   readonly clocks = new Map<NodeId, NodeClock>();
   readonly inFlight = new InFlightMessages();
   readonly router: RequestRouter;
+  readonly operations: OpenOperations;
   readonly ring: RingTracker;
   readonly dataLoss: DataLossTracker;
   readonly resurrections: ResurrectionTracker;
@@ -117,6 +119,7 @@ export class ClusterState {
     for (const { from, to, state } of standing?.links ?? []) this.links.set(from, to, state);
     for (const host of standing?.hosts ?? []) this.#restoreHost(host);
     this.router = new RequestRouter(settings, this.roster, this.recorder, this.ring, this.links);
+    this.operations = new OpenOperations(this.roster, this.recorder);
     this.stalled = new StalledClients({ seed: options.seed, session: this.session }, this.recorder);
     this.loads = new LoadTracker(this.roster, this.stalled, this.recorder);
     this.clients = new LabClients(this);
@@ -164,6 +167,10 @@ export class ClusterState {
       case 'ClaimantSought':
       case 'RingAdopted':
       case 'RingChangeRefused':
+        this.#isDirty = true;
+        return;
+      case 'OperationEnded':
+        this.operations.close(event.operation);
         this.#isDirty = true;
         return;
       case 'DiskHasRoom':
@@ -226,6 +233,7 @@ export class ClusterState {
     for (const message of this.inFlight.dropAllTo(record.node)) this.#emitMessageLost(message, at);
     this.router.closeRequestsOfDownNode(record.node, undelivered, at);
     this.clients.handleNodeDown(record.node, undelivered, at);
+    this.operations.interruptOn(record.node, at);
     this.stalled.stallNode(record.node, 'down', at);
     this.loads.countOpenRequestsAsLost(record.node, at);
     for (const command of record.pending) if (command.kind === 'ChangeRing') this.submitRingChange(command.change, at);

@@ -15,9 +15,10 @@ export const isIdle = (state: ClusterState): boolean =>
 // True if the only remaining work is Merkle root comparison. On slow links, the periodic anti-entropy rounds of
 // different nodes can overlap forever although they repair nothing, so this is not reported as pending work.
 function isOnlyComparingRoots(state: ClusterState): boolean {
-  const { router, inFlight, roster, restarts, loads } = state;
+  const { router, inFlight, roster, restarts, loads, operations } = state;
   return (
     loads.isEmpty &&
+    operations.requests.length === 0 &&
     router.openCount + restarts.length === 0 &&
     inFlight.hasOnlyMerkleWork &&
     nodesHandingOff(state).length === 0 &&

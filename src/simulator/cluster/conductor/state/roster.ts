@@ -184,7 +184,7 @@ export class Roster {
   enqueue(record: NodeRecord, command: HostCommand): void {
     if (record.state !== 'live') return;
     record.pending.push(command);
-    if (command.kind === 'ChangeRing') record.busy = true; // busy until the node's next report says otherwise
+    if (command.kind === 'ChangeRing' || command.kind === 'Operate') record.busy = true; // until its next report
     if ('at' in command) record.nextAt = Math.min(record.nextAt, command.at);
     if (command.kind === 'Message')
       record.nextAt = command.into.reduce((next, { due }) => Math.min(next, due), record.nextAt);

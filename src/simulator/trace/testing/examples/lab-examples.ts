@@ -1,4 +1,5 @@
 // Example events for messages, nodes, disks and links.
+import { requestId } from '#base/ids.ts';
 import { sampleSettings } from '../sample-settings';
 import { ms, msg, node } from '../trace-builder';
 import { type Example, key, link, request } from './example';
@@ -67,6 +68,24 @@ export const LAB_EXAMPLES: readonly Example[] = [
     'lab',
     { kind: 'NodeClockSet', subject: node('n5'), offsetMs: -2500, driftPpm: 200 },
     'The clock of n5 now is 2.5 s behind and gains 200 µs each second',
+  ],
+  [
+    'lab',
+    { kind: 'OperationRequested', operation: requestId('op1'), subject: node('n5'), action: 'flush' },
+    'A flush of n5 is requested (op1)',
+  ],
+  [
+    'n5',
+    {
+      kind: 'OperationEnded',
+      operation: requestId('op2'),
+      subject: node('n5'),
+      action: 'repair',
+      peer: node('n1'),
+      outcome: 'ok',
+      totals: { ranges: 3, repairedHere: 1, repairedThere: 1 },
+    },
+    'The repair of n5 with n1 has finished: 3 ranges compared, 2 replicas updated (op2)',
   ],
   ['lab', { kind: 'DiskWiped', subject: node('n5') }, 'The disk of n5 was wiped'],
   [
