@@ -93,6 +93,26 @@ const runOverload = (executor: ExecutorName, seed: number): Promise<Run> =>
     await lab.whenIdle();
   });
 
+/** Flushes, compacts and repairs under load, and kills a node in the middle of a compaction. */
+const runOperations = (executor: ExecutorName, seed: number): Promise<Run> =>
+  run(executor, `twins-operations-${seed}`, { nodes: 3, hintedHandoff: false }, seed, async (lab) => {
+    await lab.partition([['n3']]);
+    await lab.startLoad({ perSecond: 60, durationMs: 500, keys: 10, via: ['n1'] });
+    await lab.runFor(200);
+    const results = [await lab.flush('n1'), await lab.repair('n1', 'n3'), await lab.compact('n1')];
+    void lab.heal();
+    results.push(await lab.repair('n3', 'n1'));
+
+    await lab.setDisk('n2', { latency: 10 });
+    const interrupted = lab.compact('n2');
+    await lab.runFor(15);
+    await lab.kill('n2');
+    await lab.start('n2');
+    results.push(await interrupted, await lab.compact('n2'));
+    expect(results.map(({ outcome }) => outcome)).toEqual(['ok', 'silent', 'ok', 'ok', 'interrupted', 'ok']);
+    await lab.whenIdle();
+  });
+
 async function expectTwins(play: typeof runFaults, seed: number): Promise<void> {
   const onWorkers = await play('workers', seed);
   const inProcess = await play('in-process', seed);
@@ -116,6 +136,10 @@ describe('Web Worker and in-process nodes give the same trace for concurrent cli
 
 describe('Web Worker and in-process nodes give the same trace with manual message faults', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runByHand, seed));
+});
+
+describe('Web Worker and in-process nodes give the same trace for flushes, compactions and repairs', () => {
+  it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runOperations, seed));
 });
 
 describe('Web Worker and in-process nodes give the same trace under generated load', () => {

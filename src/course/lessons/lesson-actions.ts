@@ -26,7 +26,7 @@ const stopSchema = exactObject('field', { stopIf: formula });
 const beginSchema = exactObject('field', { begin: z.unknown() });
 
 export type Action =
-  /** With `begin`, the next action runs immediately and the request is awaited at the end of the step. */
+  /** With `begin`, the next action runs immediately. A request is then awaited at the end of the step. */
   | { readonly kind: 'step'; readonly begin: boolean; readonly step: ScriptStep }
   /** Advances to this lab time. As the last action, it ends the step even with requests in flight. */
   | { readonly kind: 'at'; readonly ms: number }

@@ -55,6 +55,26 @@ describe('a lesson made from a run', () => {
     expect([lesson.name, lesson.title]).toEqual(['tuesday-a-cart', 'Tuesday: a {cart}!']);
   });
 
+  it('reproduces a flush, a compaction that waits for a paused node, and a repair with its heal', async () => {
+    const { run, requests } = await recordRun(async (lab) => {
+      await lab.cut('n1', 'n2');
+      await lab.runFor(1);
+      await lab.flush('n1');
+      await lab.pauseNode('n3');
+      await lab.runFor(1);
+      void lab.compact('n3');
+      await lab.runFor(1);
+      await lab.resumeNode('n3');
+      await lab.runFor(1);
+      void lab.heal('n1', 'n2');
+      await lab.repair('n1', 'n2');
+    });
+    const narration = await narrateLesson(validateLesson(JSON.parse(JSON.stringify(lessonFromRun(run, requests)))));
+
+    expect(narration.run.trace).toBe(run.trace);
+    expect(narration.steps.map(({ say }) => say)).toContain('Compact n3.');
+  });
+
   it('has one step for each action, which ends after its effect and before the next one', async () => {
     const { run, requests } = await recordRun(async (lab) => {
       await lab.client('phone').put('cart', 'pen');

@@ -157,7 +157,10 @@ type Group = readonly LoggedCommand[];
 function groupCommands(commands: Group, { settings }: Run, limit: number): readonly Group[] {
   // One action on several links, or on a datacenter, is logged as simultaneous commands.
   const compoundKinds = ['Cut', 'Heal', 'SetLink', ...(settings.replicasPerDc ? ['Kill', 'Start'] : [])];
-  const bursts = groupNeighbours(commands, (a, b) => commandKind(a) === commandKind(b) && b.at - a.at < BURST_PAUSE_US);
+  const bursts = groupNeighbours(
+    commands,
+    (a, b) => isHealAndRepair(a, b) || (commandKind(a) === commandKind(b) && b.at - a.at < BURST_PAUSE_US),
+  );
   const actions = bursts.flatMap((burst) => {
     if (burst.length >= MIN_BURST) return [burst];
     return groupNeighbours(burst, (a, b) => a.at === b.at && compoundKinds.includes(a.command.kind));
@@ -168,6 +171,9 @@ function groupCommands(commands: Group, { settings }: Run, limit: number): reado
     actions.slice(i * each, (i + 1) * each).flat(),
   );
 }
+
+const isHealAndRepair = (a: LoggedCommand, b: LoggedCommand): boolean =>
+  a.at === b.at && a.command.kind === 'Heal' && b.command.kind === 'Repair';
 
 function groupNeighbours(commands: Group, belongTogether: (a: LoggedCommand, b: LoggedCommand) => boolean): Group[] {
   const groups: LoggedCommand[][] = [];

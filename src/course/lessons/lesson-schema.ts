@@ -9,7 +9,7 @@ import { stepResultSchema } from './step-result';
 import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
 export const LESSON_FORMAT = 'ringside-lesson';
-export const LESSON_VERSION = 8;
+export const LESSON_VERSION = 9;
 export const MAX_STEPS = 50;
 export const MAX_ANSWERS = 5;
 
@@ -121,8 +121,8 @@ const stepSchema = exactObject('field', {
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
   version: z.literal(
-    [1, 2, 3, 4, 5, 6, 7, LESSON_VERSION],
-    'must be the number 1, 2, 3, 4, 5, 6, 7 or 8: this Ringside reads no other version',
+    [1, 2, 3, 4, 5, 6, 7, 8, LESSON_VERSION],
+    'must be the number 1, 2, 3, 4, 5, 6, 7, 8 or 9: this Ringside reads no other version',
   ),
   name,
   title: boundedTextSchema(80),

@@ -54,7 +54,7 @@ describe('a lesson', () => {
     ['a formula that does not end', lesson([{ say: 'It.', confirm: ['(1 = 1'] }]), /line 13.*cannot be read/],
     ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a placeholder has no closing \}/],
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
-    ['another version', lesson([{ say: 'It.' }], { version: 9 }), /line 3.*version must be the number 1/],
+    ['another version', lesson([{ say: 'It.' }], { version: 10 }), /line 3.*version must be the number 1/],
     [
       'a waterfall without a request',
       lesson([{ say: 'It.', show: { stage: 'waterfall' } }], { version: 3 }),

@@ -2,7 +2,7 @@
 
 import { type LabTime, labTime, nodeId, requestId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
-import type { ObservableLab, OperationResult, OperatorResult } from '#simulator/lab/api/lab-api.ts';
+import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
 import { runStep, sendOperatorStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
 import { isOperatorStep, readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 import { holds } from '../formulas/claims';
@@ -22,8 +22,6 @@ export class Player {
   readonly #lab: ObservableLab;
   /** Requests to await at the end of the step. */
   readonly #pending: { readonly as: string | undefined; readonly answer: Promise<OperationResult> }[] = [];
-  /** Flushes, compactions and repairs to await at the end of the step. */
-  readonly #pendingOperations: Promise<OperatorResult>[] = [];
   /** Number of requests sent, used to predict the lab's sequential request ids. */
   #requestCount = 0;
   #from: LabTime = BEGINNING;
@@ -49,7 +47,6 @@ export class Player {
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
     if (actions.at(-1)?.kind === 'advance') return this.processCurrentEvents();
     for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
-    for (const operation of this.#pendingOperations.splice(0)) await operation;
     return actions.length === 0 ? from : this.processCurrentEvents();
   }
 
@@ -92,7 +89,7 @@ export class Player {
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
         if (shown?.as !== undefined) await this.#recordResult(shown.as, shown.answer);
         if (!action.begin) await runStep(this.#lab, step, this.#results);
-        else if (isOperatorStep(step)) this.#pendingOperations.push(markHandled(sendOperatorStep(this.#lab, step)));
+        else if (isOperatorStep(step)) void markHandled(sendOperatorStep(this.#lab, step));
         else this.#beginRequest(step);
         return;
       }

@@ -106,6 +106,25 @@ describe('a journal without a snapshot', () => {
 });
 
 describe('a resumed lab', () => {
+  it('reports a compaction as interrupted, once, and keeps the data of its flush', async () => {
+    const sessions = new Sessions();
+    const lab = await sessions.create({ nodes: 1, n: 1, r: 1, w: 1, disk: { minMs: 10, maxMs: 10 } });
+    await lab.put('cart', 'milk');
+    await lab.flush('n1');
+    await lab.put('list', 'tea');
+    void lab.compact('n1');
+    await lab.runFor(15);
+    sessions.crash();
+
+    const next = await sessions.resume();
+    expect(next.events({ kind: 'OperationEnded' })).toMatchObject([{ operation: 'op2', outcome: 'interrupted' }]);
+    expect(next.events({ kind: 'EngineRecovered' })).toMatchObject([{ records: 0, tables: [{}, {}] }]);
+    expect([(await next.get('cart')).siblings, (await next.get('list')).siblings]).toEqual([['milk'], ['tea']]);
+    expect(await next.compact('n1')).toMatchObject({ operation: 'op2.1', outcome: 'ok' });
+    sessions.crash();
+    expect((await sessions.resume()).events({ kind: 'OperationEnded' })).toEqual([]);
+  });
+
   it('tolerates a node that still sends messages to a member that has left', async () => {
     const sessions = new Sessions();
     const lab = await sessions.create({}, 9);
@@ -159,7 +178,9 @@ describe('a lab that crashes at any step', () => {
     (lab) => put(lab, 1, 'n3'),
     (lab) => lab.wipe('n3'),
     (lab) => put(lab, 2, 'n3'),
+    (lab) => lab.flush('n2'),
     (lab) => put(lab, 3, 'n2'),
+    (lab) => lab.compact('n2'),
     (lab) => lab.wipe('n3'),
     (lab) => put(lab, 4, 'n3'),
     (lab) => lab.runFor(3000),
@@ -171,7 +192,7 @@ describe('a lab that crashes at any step', () => {
     (lab) => lab.addNode(),
     (lab) => put(lab, 7, 'n2'),
   ];
-  const VALUES = [0, 1, 1, 2, 3, 3, 4, 4, 4, 4, 5, 5, 6, 6, 7];
+  const VALUES = [0, 1, 1, 2, 2, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, 6, 7];
 
   it.each([
     { first: 1, lands: false },

@@ -181,6 +181,26 @@ it('takes back a wipe with the disk that it had set aside, and keeps a merge fun
   expect((await read).siblings).toEqual([['ink', 'pen']]);
 });
 
+it('takes back a compaction and a repair, and reports one that a reload interrupts', async () => {
+  await open(CONFIG);
+  for (const key of KEYS) send(lab.put(key, 1));
+  await lab.runFor(100);
+  const before = await disksOf(lab);
+
+  const compaction = await perform(() => void lab.compact('n1'));
+  await lab.runFor(100);
+  const repair = await perform(() => void lab.repair('n1', 'n2'));
+  await lab.runFor(5);
+  await reload();
+  expect(lab.events({ kind: 'OperationEnded' })).toMatchObject([{ operation: 'op2', outcome: 'interrupted' }]);
+  expect((await disksOf(lab)).n1).not.toEqual(before.n1);
+
+  await undo(repair);
+  await undo(compaction);
+  expect(await disksOf(lab)).toEqual(before);
+  await expectTwin([lab.commandLog()]);
+});
+
 it('changes nothing if the replay differs, the earlier state cannot be saved, or a command arrives', async () => {
   await open(CONFIG);
   send(lab.put('a', 1));

@@ -47,7 +47,7 @@ describe('checkRun', () => {
       [
         'client-durability: a cp register keeps only its newest version',
         'contexts-shown: a cp register keeps only its newest version',
-        'convergence: a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off',
+        'convergence: a register read contacts only a majority, and replicas are not compared automatically: antiEntropy is off',
       ],
     ],
     [
@@ -78,7 +78,7 @@ describe('checkRun', () => {
     expect(mustHold(cut.events)).toContain('convergence');
     expect(mustHold(opened({ readRepair: false }).events)).not.toContain('convergence');
     const majorities =
-      'convergence: a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off';
+      'convergence: a register read contacts only a majority, and replicas are not compared automatically: antiEntropy is off';
     expect(reported(opened({ consistency: 'cp' }).events)).toContain(majorities);
     expect(reported(opened({ consistency: 'cp', antiEntropy: true }).events)).not.toContain(majorities);
   });

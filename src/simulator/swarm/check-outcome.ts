@@ -62,6 +62,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
       ...outcome.findings,
       ...findCrashLoops(plan, events),
       ...unfinishedRequests(plan, outcome),
+      ...unfinishedOperations(plan, events),
       ...unreportedResurrections(outcome),
       ...filterDisagreements(plan, events, verdicts),
       ...failures,
@@ -114,6 +115,20 @@ function strictAssertions(plan: Plan, run: Run): (readonly [name: string, verdic
   return assertions;
 }
 
+/** Each flush, compaction and repair must end exactly once, whatever happens to its node. */
+function unfinishedOperations({ healAt }: Plan, events: readonly LabEvent[]): Finding[] {
+  const ends = groupBy(
+    events.filter((event) => event.kind === 'OperationEnded'),
+    ({ operation }) => operation,
+  );
+  return events.flatMap((event) => {
+    if (event.kind !== 'OperationRequested') return [];
+
+    const count = ends.get(event.operation)?.length ?? 0;
+    return count === 1 ? [] : newFinding('liveness', healAt, `${event.operation} has ended ${count} times`);
+  });
+}
+
 // Reports a node that keeps crashing on a full disk. A node may crash this way once per plan step that targets it.
 // Beyond that, it must stay up in read-only mode.
 function findCrashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
@@ -121,7 +136,7 @@ function findCrashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[]
   const adjustCrashAllowance = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
   for (const step of steps) {
     const target = 'command' in step ? step.command : step;
-    if ('node' in target) adjustCrashAllowance(target.node, 1);
+    if ('node' in target && !('operation' in target)) adjustCrashAllowance(target.node, 1);
   }
   return events.flatMap((event) => {
     if (event.kind !== 'NodeCrashed' || event.code !== 'disk-quota') return [];

@@ -10,6 +10,7 @@ import { generateConfig } from './generate-config';
 import { generateDatacenterFaults, generateDatacenters, generateDcLinks } from './generate-datacenters';
 import { contextAt, type GeneratorContext, generateConnectionFaults, generateFaults } from './generate-faults';
 import { generateLongPartitions, generateShortHintWindow } from './generate-long-partitions';
+import { withOperations } from './generate-operations';
 import { generatePurges, generateShortGrace } from './generate-purges';
 import { withRandomQuorums } from './generate-quorums';
 import { generateRetries } from './generate-retries';
@@ -38,11 +39,15 @@ export interface PlanOptions {
 /** Plans with plain vector clocks run only this share of the operations: cost grows quadratically with siblings. */
 const PLAIN_SHARE = 0.15;
 
+/** The most flushes, compactions and repairs in one plan. */
+const MAX_OPERATIONS = 30;
+
 export function generatePlan(seed: number, options: PlanOptions): Plan {
   if (options.overload) return withServiceRate(generatePlan(seed, { ...options, overload: false }));
 
   const { scenario } = options;
-  if (scenario === undefined) return withSteadyFaults(randomPlan(seed, options), options);
+  if (scenario === undefined)
+    return withOperations(withSteadyFaults(randomPlan(seed, options), options), MAX_OPERATIONS);
   const name = scenario === 'all' ? (SCENARIO_NAMES[seed % SCENARIO_NAMES.length] as ScenarioName) : scenario;
   return scenarioPlan(seed, name, options);
 }

@@ -12,7 +12,7 @@ export interface ActionFields {
   readonly node?: string;
 }
 
-const NODE_ACTIONS = ['kill', 'start', 'wipe', 'pauseNode', 'resumeNode', 'removeNode'];
+const NODE_ACTIONS = ['kill', 'start', 'wipe', 'pauseNode', 'resumeNode', 'removeNode', 'flush', 'compact'];
 /** These actions take a list that starts with the node. */
 const NODE_LIST_ACTIONS = ['setDisk', 'setClock', 'flipBit'];
 

@@ -8,10 +8,13 @@ import { openReplayedCluster } from '../../lab/runs/replayed-cluster';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
 
-/** A request is closed once its slowest replica has responded or timed out. `ended` is for a load. */
+/**
+ * A request is closed once its slowest replica has responded or timed out. `ended` is for a load, and `performed`
+ * for a flush, compaction or repair.
+ */
 export interface Milestone {
   readonly request: RequestId;
-  readonly stage: 'answered' | 'closed' | 'ended';
+  readonly stage: 'answered' | 'closed' | 'ended' | 'performed';
   readonly client?: string | undefined;
 }
 
@@ -37,6 +40,9 @@ interface InOrderOptions {
 
 /** A request that is open for longer than this many request timeouts is waiting for a paused node. */
 const MAX_TIMEOUTS = 4;
+
+/** A repair has no deadline of its own, because its length depends on the data. */
+const MAX_OPERATION_MS = 600_000;
 
 const never = (): boolean => false;
 
@@ -138,13 +144,18 @@ export class Player {
     return stage === 'answered' ? this.cluster.isAnswered(request) : !this.cluster.isOpen(request);
   }
 
+  private isBlocked({ request, stage }: Milestone): boolean {
+    return stage === 'performed' && this.cluster.blockingPausedNode(request) !== undefined;
+  }
+
   private *awaitMilestones(milestones: readonly Milestone[], recorded: Run): Steps<void> {
     const haveReached = (stage: Milestone['stage']) => () =>
-      milestones.every((each) => each.stage !== stage || this.hasReached(each));
+      milestones.every((each) => each.stage !== stage || this.hasReached(each) || this.isBlocked(each));
     const after = (ms: number) => addTime(this.cluster.now, usFromMs(ms));
     const maxMs = MAX_TIMEOUTS * this.run.settings.requestTimeoutMs;
     yield* this.runUntil(after(maxMs), haveReached('answered'));
     yield* this.runUntil(after(maxMs), haveReached('ended'));
+    yield* this.runUntil(after(MAX_OPERATION_MS), haveReached('performed'));
 
     // A script also waits for the slowest replica. Real clients do not, so a longer timeout must not extend that wait.
     yield* this.runUntil(after(recorded.settings.replicaTimeoutMs), haveReached('closed'));
@@ -153,6 +164,7 @@ export class Player {
 
 export function milestonesOf(command: Command): readonly Milestone[] {
   if (command.kind === 'Load') return [{ request: command.plan.load, stage: 'ended' }];
+  if ('operation' in command) return [{ request: command.operation, stage: 'performed' }];
   if (command.kind !== 'Request') return [];
 
   const { request, client } = command.request;

@@ -7,10 +7,10 @@ import { COMMAND_KINDS } from './command-kinds';
 
 export type Action = (order: Order) => Order;
 
-/** A command, or a wait in ms. */
-type Step = Command | number;
+/** A command, a wait in ms, or a repair of the first node with the second. */
+export type Step = Command | number | { readonly repair: readonly [NodeId, NodeId] };
 
-/** Replaces each command by steps. A step waits for a request before it, and a wait delays the rest of the run. */
+/** Replaces each command by steps. A step waits for a request or repair before it, and a wait delays the rest of the run. */
 const rewrite =
   (stepsOf: (command: Command, newId: () => RequestId, at: LabTime) => readonly Step[]): Action =>
   ({ run, awaited, routes }) => {
@@ -19,6 +19,13 @@ const rewrite =
     );
     let lastNumber = numbers.reduce((a, b) => Math.max(a, b), 0);
     const newId = () => requestId(`r${++lastNumber}`);
+
+    let repairs = 0;
+    const commandOf = (step: Exclude<Step, number>): Command => {
+      if (!('repair' in step)) return step;
+      const [node, peer] = step.repair;
+      return { kind: 'Repair', operation: requestId(`op0.${++repairs}`), node, peer }; // no session has the number 0
+    };
 
     const commands: LoggedCommand[] = [];
     const waits: (readonly Milestone[])[] = [];
@@ -32,9 +39,10 @@ const rewrite =
           delayUs += usFromMs(step);
           continue;
         }
-        commands.push({ at: addTime(at, delayUs), command: step });
+        const added = commandOf(step);
+        commands.push({ at: addTime(at, delayUs), command: added });
         waits.push(pending);
-        pending = step === steps.at(-1) ? [] : milestonesOf(step);
+        pending = added === steps.at(-1) ? [] : milestonesOf(added);
       }
     }
 
@@ -101,9 +109,9 @@ export const wipeBeforeRestart =
     })(order);
   };
 
-/** Waits after each lost disk, or each ring change. A node that loses its disk while it is down must start first. */
-export const waitAfter =
-  (risk: 'disk' | 'ring', waitMs: number): Action =>
+/** Adds steps after each lost disk, or each ring change. A node that loses its disk while it is down must start first. */
+export const followEach =
+  (risk: 'disk' | 'ring', steps: readonly Step[]): Action =>
   (order) => {
     const down = new Set<NodeId>();
     const damaged = new Set<NodeId>();
@@ -112,10 +120,10 @@ export const waitAfter =
       if (command.kind === 'Kill') down.add(command.node);
       if (command.kind === 'Start') {
         down.delete(command.node);
-        return damaged.delete(command.node) ? [command, waitMs] : [command];
+        return damaged.delete(command.node) ? [command, ...steps] : [command];
       }
       if (COMMAND_KINDS[command.kind].risk !== risk) return [command];
-      if (risk === 'ring' || !('node' in command) || !down.has(command.node)) return [command, waitMs];
+      if (risk === 'ring' || !('node' in command) || !down.has(command.node)) return [command, ...steps];
 
       damaged.add(command.node);
       return [command];

@@ -124,6 +124,17 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   expect(checkDesign(run, design ?? {}).accepted).toBe(true);
 });
 
+it.each([
+  ['missed-write', 'r3'],
+  ['wiped-while-down', 'r2'],
+])('tests the repair of %s with the command, and leaves the settings as they are', async (name, request) => {
+  const { experiment, run } = await ask(name, request);
+
+  expect(experiment?.run?.settings).toEqual(run.settings);
+  expect(experiment?.run?.commands.map(({ command }) => command.kind)).toContain('Repair');
+  expect(parseRun(serialiseRun(experiment?.run ?? run)).commands).toEqual(experiment?.run?.commands);
+});
+
 it('opens the replay of a confirmed purge before the original purge', async () => {
   const [purge] = (await play('early-purge')).events({ kind: 'TombstoneReaped' });
   const { experiment } = await ask('early-purge', 'r3');

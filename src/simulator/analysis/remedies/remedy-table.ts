@@ -25,11 +25,15 @@ import {
   unblockRing,
   withRepairs,
 } from './action-remedies';
-import { waitAfter } from './actions';
-import { isRingSettled } from './goals';
 import type { Question } from './question';
 import { adding, type Remedy } from './remedy';
-import { recoverLoss, repair, repairLostCopies, wipeOutdatedNodes, withCatchUp } from './repair-remedies';
+import {
+  recoverLoss,
+  repairAfterRingChanges,
+  repairLostCopies,
+  wipeOutdatedNodes,
+  withCatchUp,
+} from './repair-remedies';
 import {
   confirmedPurges,
   homeMajorities,
@@ -76,15 +80,7 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   ],
   'copy-lost': (diagnosis, q) => [repairLostCopies(diagnosis, q), [...majorities(q), ...readAll(q)]],
   'all-copies-lost': recoverLoss,
-  'replicas-moved': (_, q) => [
-    repair(
-      q,
-      'let each ring change and a repair finish before going on',
-      waitAfter('ring', repairMs(q)),
-      isRingSettled,
-    ),
-    majorities(q),
-  ],
+  'replicas-moved': (_, q) => [repairAfterRingChanges(q), majorities(q)],
   'early-purge': (diagnosis, q) =>
     [
       confirmedPurges(diagnosis, q),

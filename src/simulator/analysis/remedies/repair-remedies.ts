@@ -5,8 +5,8 @@ import { agree } from '../../trace/story/statements/wording';
 import { type Clause, type MissReason, subjectOf } from '../../trace/why/answer';
 import { type Diagnosis, nodesBehind } from '../../trace/why/diagnosis';
 import { act, namedNodes, repairMs, repeatWrite } from './action-remedies';
-import { type Action, precede, waitAfter, wipeBeforeRestart } from './actions';
-import { areRepaired, type Goal, isAnyRepaired } from './goals';
+import { followEach, precede, type Step, wipeBeforeRestart } from './actions';
+import { areRepaired, isAnyRepaired, isRingSettled } from './goals';
 import type { Question } from './question';
 import { because, type Remedy } from './remedy';
 import { largerWriteQuorum, moreCopies } from './setting-remedies';
@@ -17,26 +17,31 @@ const REPAIR_PRICE = 'the repair takes time and bandwidth';
 const MAX_REPAIR_ROUNDS = 100;
 
 /** Replays the remedy as these commands, and a wait until the nodes are repaired, just before the request. */
-function untilRepaired(
-  q: Question,
-  advice: string,
-  commands: readonly Command[],
-  nodes: readonly NodeId[],
-  price: string,
-): Remedy {
+function untilRepaired(q: Question, advice: string, commands: readonly Command[], nodes: readonly NodeId[]): Remedy {
+  const price = 'reads must go elsewhere until then';
   const maxMs = MAX_REPAIR_ROUNDS * q.run.settings.antiEntropyIntervalMs;
   const action = precede(q.request, [...commands, maxMs]);
   return [{ advice, change: { name: advice, action, repair: { nodes, maxMs }, goal: areRepaired(nodes), price } }];
 }
 
-const withAntiEntropy = ({ run }: Question, remedy: Remedy): Remedy =>
-  remedy.map(({ change, ...advice }) => ({
-    ...advice,
-    ...(change && { change: { ...change, settings: { ...run.settings, antiEntropy: true } } }),
-  }));
+/** Repairs each of the nodes with every other home replica of the key. A repair is two-way, so a pair needs only one. */
+function repairsOf({ answer }: Question, nodes: readonly NodeId[]): readonly Step[] {
+  const home = answer.rows.flatMap(({ node, isHome }) => (isHome ? node : []));
+  return nodes.flatMap((node, i) =>
+    home.filter((peer) => !nodes.slice(0, i + 1).includes(peer)).map((peer): Step => ({ repair: [node, peer] })),
+  );
+}
 
-export function repair(q: Question, advice: string, action: Action, goal: Goal): Remedy {
-  return withAntiEntropy(q, act(advice, action, goal, REPAIR_PRICE));
+/** Replays the remedy as these commands, and a repair of the nodes, just before the request. */
+const repairFirst = (q: Question, advice: string, commands: readonly Command[], nodes: readonly NodeId[]): Remedy =>
+  act(advice, precede(q.request, [...commands, ...repairsOf(q, nodes)]), areRepaired(nodes), REPAIR_PRICE);
+
+/** The key's home replicas differ between the ring changes, so this repairs all nodes that have dealt with it. */
+export function repairAfterRingChanges(q: Question): Remedy {
+  const nodes = q.answer.rows.map(({ node }) => node);
+  const repairs = nodes.flatMap((node, i) => nodes.slice(i + 1).map((peer): Step => ({ repair: [node, peer] })));
+  const action = followEach('ring', [repairMs(q), ...repairs]);
+  return act('let each ring change and a repair finish before going on', action, isRingSettled, REPAIR_PRICE);
 }
 
 const beforeReads = (nodes: readonly NodeId[]): string => `before ${agree(nodes, 'it serves', 'they serve')} reads`;
@@ -50,12 +55,11 @@ function revival({ answer }: Question, node: NodeId): { readonly command: Comman
 
 export function repairLostCopies({ nodes, stoppedHolder }: Diagnosis<'copy-lost'>, q: Question): Remedy {
   const advice = `repair ${namedNodes(nodes)} with anti-entropy ${beforeReads(nodes)}`;
-  const afterLoss = repair(q, advice, waitAfter('disk', repairMs(q)), areRepaired(nodes));
+  const afterLoss = act(advice, followEach('disk', repairsOf(q, nodes)), areRepaired(nodes), REPAIR_PRICE);
   if (stoppedHolder === undefined) return afterLoss;
 
   const first = revival(q, stoppedHolder);
-  const afterRestart = untilRepaired(q, `${first.advice}, and ${advice}`, [first.command], nodes, REPAIR_PRICE);
-  return [...withAntiEntropy(q, afterRestart), ...afterLoss];
+  return [...repairFirst(q, `${first.advice}, and ${advice}`, [first.command], nodes), ...afterLoss];
 }
 
 const OUTAGES: readonly MissReason[] = ['down', 'paused', 'stopped', 'skipped', 'cut'];
@@ -96,10 +100,8 @@ function catchUp(q: Question): Remedy {
   const waiting = `${prefix}let ${subject} catch up ${when}`;
   const repairing = `${prefix}repair ${subject} with anti-entropy ${when}`;
   return [
-    ...(isDelivered ? untilRepaired(q, waiting, commands, nodes, 'reads must go elsewhere until then') : []),
-    ...(q.run.settings.antiEntropy
-      ? []
-      : withAntiEntropy(q, untilRepaired(q, repairing, commands, nodes, REPAIR_PRICE))),
+    ...(isDelivered ? untilRepaired(q, waiting, commands, nodes) : []),
+    ...(q.run.settings.antiEntropy ? [] : repairFirst(q, repairing, commands, nodes)),
   ];
 }
 

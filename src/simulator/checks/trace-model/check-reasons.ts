@@ -57,9 +57,10 @@ export type FailureCause = keyof typeof FAILURE_CAUSES;
 
 const WORDINGS = {
   // Settings under which a guarantee does not apply.
-  'no-repair': (_: object) => 'nothing repairs a replica that missed a write: readRepair and antiEntropy are off',
+  'no-repair': (_: object) =>
+    'a replica that missed a write is not repaired automatically: readRepair and antiEntropy are off',
   'no-full-repair': (_: object) =>
-    'a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off',
+    'a register read contacts only a majority, and replicas are not compared automatically: antiEntropy is off',
   'not-cp': ({ consistency }: { consistency: string }) => `'${consistency}' does not guarantee it`,
   'plain-clocks': (_: object) => 'plain vector clocks cannot tell which sibling a context covers',
   'last-write-wins': (_: object) => 'last-write-wins orders writes only by node timestamps',

@@ -59,7 +59,8 @@ function lastRejections(events: readonly LabEvent[]): (key: string) => number {
 type ProgressSince = (key: string | undefined, since: number) => CheckReason | undefined;
 
 function antiEntropyProgress(events: readonly LabEvent[], settings: Settings): ProgressSince {
-  const rounds = events.filter((event) => event.kind === 'AntiEntropyStarted');
+  // An operator's repair is no part of the cycle, and says nothing about its pace.
+  const rounds = events.filter((event) => event.kind === 'AntiEntropyStarted').filter(({ requested }) => !requested);
   const cycleRounds = antiEntropyCycleRounds(rounds);
   const neededMsSince = new Map<number, number>();
 

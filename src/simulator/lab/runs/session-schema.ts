@@ -5,7 +5,7 @@ import { fromBase64, toBase64 } from '#base/base64.ts';
 import { exactObject, issueText } from '#base/text/exact-object.ts';
 import { latencySchema } from '#store/protocol/settings.ts';
 import type { ReplayDisk, ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
-import { commandToJson, loggedCommandSchema } from './command-schema';
+import { commandToJson, loggedCommandSchema, operationName } from './command-schema';
 
 const count = z.int().min(0);
 const name = z.string().min(1).max(32);
@@ -61,6 +61,12 @@ const ring = exactObject('field', {
   }).optional(),
 });
 
+const operationFields = { operation: operationName, subject: name };
+const operation = z.discriminatedUnion('action', [
+  exactObject('field', { ...operationFields, action: z.enum(['flush', 'compact']) }),
+  exactObject('field', { ...operationFields, action: z.literal('repair'), peer: name }),
+]);
+
 const standing = exactObject('field', {
   session: count,
   at: count,
@@ -70,6 +76,7 @@ const standing = exactObject('field', {
   recovery: ring.optional(),
   highestTerm: count.optional(),
   asked: changes,
+  operations: z.array(operation).max(1_000_000).optional(),
   flips: count,
 });
 

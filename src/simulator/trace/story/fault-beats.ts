@@ -1,4 +1,4 @@
-// Beats for injected faults, their repair, and the life cycle of nodes.
+// Beats for injected faults, their repair, the life cycle of nodes, and an operator's commands that cannot run.
 
 import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
@@ -19,6 +19,12 @@ const MAX_NAMED_LINKS = 16;
 const MAX_NAMED_PAIRS = 4;
 
 const MESSAGE_FATES = { MessageLost: 'dropped', MessageRetimed: 'rescheduled', MessageCopied: 'duplicated' } as const;
+
+const requestedWork = (event: EventOf<'OperationRequested' | 'OperationEnded'>) => ({
+  node: event.subject,
+  action: event.action,
+  peer: event.action === 'repair' ? event.peer : undefined,
+});
 
 export class FaultBeats {
   /** The links that the latest beat changed, and the number of node pairs among them. */
@@ -93,6 +99,17 @@ export class FaultBeats {
       case 'NodeClockSet':
         say({ kind: 'conditions-changed', change: event }, 'waiting');
         return;
+
+      case 'OperationRequested':
+        if (this.facts.view.nodes.get(node)?.paused)
+          say({ kind: 'operation-waits', ...requestedWork(event) }, 'waiting');
+        return;
+      case 'OperationEnded': {
+        const { outcome } = event;
+        const tone = outcome === 'nothing-to-do' ? 'neutral' : 'failure';
+        if (outcome !== 'ok') say({ kind: 'operation-unsuccessful', ...requestedWork(event), outcome }, tone);
+        return;
+      }
       default:
     }
   }

@@ -50,14 +50,30 @@ const OPERATIONS: readonly Operation[] = [
   { name: 'commit', isCommit: true, run: (engine) => expectSync(engine.commit()), apply: (content) => content },
 ];
 
+const REQUESTS: readonly Operation[] = [
+  { name: 'flush', run: (engine) => void engine.flush(), apply: (content) => content },
+  { name: 'compact all', run: (engine) => void engine.compactAll(), apply: (content) => content },
+];
+
 /** All sequences of one to three operations. The test adds a final commit, so sequences ending in one are omitted. */
-const WORKLOADS: readonly (readonly Operation[])[] = [1, 2, 3].flatMap((length) =>
+const SEQUENCES: readonly (readonly Operation[])[] = [1, 2, 3].flatMap((length) =>
   Array.from({ length: OPERATIONS.length ** length }, (_, n) =>
     Array.from({ length }, (_, i) => OPERATIONS[Math.floor(n / OPERATIONS.length ** i) % OPERATIONS.length]).filter(
       (operation) => operation !== undefined,
     ),
   ).filter((workload) => !workload.at(-1)?.isCommit),
 );
+
+/** A requested flush, compaction or both also come before and after each other operation. */
+const WORKLOADS: readonly (readonly Operation[])[] = [
+  ...SEQUENCES,
+  ...[REQUESTS, ...REQUESTS.map((request) => [request])].flatMap((requests) =>
+    OPERATIONS.flatMap((operation) => [
+      [operation, ...requests],
+      [...requests, operation],
+    ]),
+  ),
+];
 
 /** How many large values to write before a workload. More values mean more tables and running compactions. */
 const STATES = [0, 5, 12] as const;

@@ -2,6 +2,7 @@
 // reconciles it with the disks.
 import type { LabTime, NodeId } from '#base/ids.ts';
 import type { JoinSpec } from '#store/protocol/membership/ring-state.ts';
+import type { OperatorRequest } from '#store/protocol/operator/operation.ts';
 import type { KnownRing, RingChange } from '#store/protocol/ring/configuration.ts';
 import type { DiskLatency } from '#store/protocol/settings.ts';
 import type { LinkChange } from '../../wire/link';
@@ -24,6 +25,8 @@ export interface ClusterSnapshot {
   readonly highestTerm?: number | undefined;
   /** Requested ring changes that were not rejected. */
   readonly asked: readonly RingChange[];
+  /** The flushes, compactions and repairs that have not ended; absent if there are none. */
+  readonly operations?: readonly OperatorRequest[] | undefined;
   /** Number of bit flips so far, so that the next `FlipBit` command corrupts a different bit. */
   readonly flips: number;
 }

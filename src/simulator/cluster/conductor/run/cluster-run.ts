@@ -12,6 +12,7 @@ import { isLargeCluster } from '#base/cluster-size.ts';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
 import { type MaybePromise, runSteps, type Steps, wait } from '#base/maybe-promise.ts';
 import { reportLabTime } from '#base/time-meter.ts';
+import { operationEnded } from '#store/protocol/operator/operation.ts';
 import { CORRUPT } from '#store/storage/format/corruption.ts';
 import { pacedLatencyMs, type Scene } from '../../wire/auto-speed';
 import type { Executor } from '../../wire/executor';
@@ -275,6 +276,8 @@ export class ClusterRun {
     for (const record of paused) {
       if (record.paused) recorder.recordLabEvent(this.#now, { kind: 'NodePaused', subject: record.node });
     }
+    for (const request of standing?.operations ?? [])
+      recorder.recordLabEvent(this.#now, operationEnded(request, 'interrupted'));
   }
 
   *#apply(commands: readonly Command[]): Steps<LoggedCommand[]> {

@@ -295,6 +295,7 @@ export class ClusterState {
 
 export function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
   const { options, session, roster, links, ring, flips } = state;
+  const operations = state.operations.requests;
   const named = new Set(options.settings.nodes.map(({ id }) => id));
   const hosts = roster.records.filter((record) => record.state !== 'left' || named.has(record.node));
   return {
@@ -306,6 +307,7 @@ export function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapsh
     ...(ring.recovery && { recovery: ring.recovery }),
     ...(ring.highestTerm > ring.outline.term && { highestTerm: ring.highestTerm }),
     asked: ring.asked,
+    ...(operations.length > 0 && { operations }),
     flips,
   };
 }

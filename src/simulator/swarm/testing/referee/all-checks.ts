@@ -8,6 +8,7 @@ import { COUNTED_CHECKS } from './counted-checks';
 import { FATE_CHECKS } from './fate-checks';
 import { FAULT_CHECKS, STORAGE_CHECKS } from './fault-checks';
 import type { Checks } from './moment';
+import { OPERATOR_CHECKS } from './operator-checks';
 import { REPAIR_CHECKS } from './repair-checks';
 import { REASON_CHECKS, SUMMARY_CHECKS } from './report-checks';
 import { REQUEST_CHECKS } from './request-checks';
@@ -28,6 +29,7 @@ export const CHECKS: Checks<Said> = {
   ...FAULT_CHECKS,
   ...STORAGE_CHECKS,
   ...FATE_CHECKS,
+  ...OPERATOR_CHECKS,
   ...REPAIR_CHECKS,
   ...MEMBERSHIP_CHECKS,
   ...RING_CHECKS,

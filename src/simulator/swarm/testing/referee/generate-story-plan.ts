@@ -6,6 +6,7 @@ import type { LoadPlan } from '#simulator/cluster/wire/load.ts';
 import type { QuorumOptions } from '#store/protocol/quorum-levels.ts';
 import { type SettingsInput, settingsFrom } from '#store/protocol/settings.ts';
 import { valueFrom } from '#store/protocol/value.ts';
+import { withOperations } from '../../generate-operations';
 import type { Plan, PlanStep } from '../../plan';
 import { exactSceneOf } from './exact-scenes';
 import { CLIENTS, type Context, FAULTS, REGION_FAULTS, RING_CHANGES, SECOND_US, step } from './story-faults';
@@ -18,6 +19,8 @@ const LARGE_EVERY = 130;
 const LARGE_NODES = 66;
 /** One plan in this many changes the ring while a fault lasts, also in a cluster with regions. */
 const OVERLAP_EVERY = 8;
+/** The most flushes, compactions and repairs in one plan. */
+const MAX_OPERATIONS = 8;
 
 export function generateStoryPlan(seed: number): Plan {
   const random = randomStream(seed, 'story plan');
@@ -43,7 +46,8 @@ export function generateStoryPlan(seed: number): Plan {
 
   const healAt = ACTIVE_US + random.integer(2, isLarge || scene ? 2 : 4) * SECOND_US;
   steps.sort((a, b) => a.at - b.at);
-  return { seed, config, mayLose: [], gone: [], isRefereed: true, reloadAt: scene?.reloadAt, steps, healAt };
+  const plan = { seed, config, mayLose: [], gone: [], isRefereed: true, reloadAt: scene?.reloadAt, steps, healAt };
+  return isLarge || scene ? plan : withOperations(plan, MAX_OPERATIONS);
 }
 
 const QUICK_GOSSIP = { gossipIntervalMs: 400, suspectAfterMs: 1200, fanout: 2 };

@@ -119,7 +119,7 @@ const lastFaultAt = (m: Moment): number =>
 function roundsOfCycle(m: Moment): number {
   const rounds = m.events('AntiEntropyStarted', m.events('LabOpened', 0).at(-1)?.at);
   const pairsOf = (node: NodeId) =>
-    rounds.flatMap((round) => (round.node === node ? `${round.range} ${round.peer}` : []));
+    rounds.flatMap((round) => (round.node === node && !round.requested ? `${round.range} ${round.peer}` : []));
   return Math.max(1, ...m.nodes.map((node) => new Set(pairsOf(node)).size));
 }
 

@@ -4,6 +4,7 @@ import { COUNTED_WORDINGS } from './counted-statements';
 import { FATE_WORDINGS } from './fate-statements';
 import { FAULT_WORDINGS } from './fault-statements';
 import { MEMBERSHIP_WORDINGS } from './membership-statements';
+import { OPERATOR_WORDINGS } from './operator-statements';
 import { REPAIR_WORDINGS } from './repair-statements';
 import { REQUEST_WORDINGS } from './request-statements';
 import { RESPONSE_WORDINGS } from './response-statements';
@@ -17,6 +18,7 @@ const WORDINGS = {
   ...RESPONSE_WORDINGS,
   ...FAULT_WORDINGS,
   ...FATE_WORDINGS,
+  ...OPERATOR_WORDINGS,
   ...REPAIR_WORDINGS,
   ...MEMBERSHIP_WORDINGS,
   ...RING_WORDINGS,

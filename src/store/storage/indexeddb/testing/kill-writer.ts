@@ -26,6 +26,9 @@ export type WriterMessage =
 const IN_FLIGHT: Record<Target, number> = { disk: 8, engine: 32 };
 /** Small enough that a flush or compaction occurs every few batches. */
 const MEMTABLE_BYTES = 12_000;
+/** A requested flush, and a requested compaction, share a commit with one batch in this many. */
+const FLUSH_EVERY = 5;
+const COMPACT_EVERY = 13;
 /** How many times a new writer rereads the data before writing, to catch late commits from the killed one. */
 const RECHECKS = 3;
 
@@ -81,12 +84,15 @@ const diskWriteOf = ({ name, text }: NamedWrite): DiskWrite | undefined => {
   return chunk === '0' ? { kind: 'DeleteFile', store, file: Number(file) } : undefined;
 };
 
-async function writeForEver(target: Target, commit: (writes: readonly NamedWrite[]) => Promise<void>): Promise<void> {
+async function writeForEver(
+  target: Target,
+  commit: (writes: readonly NamedWrite[], number: number) => Promise<void>,
+): Promise<void> {
   let next = 1;
   const lane = async (): Promise<void> => {
     while (next <= most) {
       const number = next++;
-      await commit(transactionOf(seed, target, generation, number));
+      await commit(transactionOf(seed, target, generation, number), number);
       post({ kind: 'Acknowledged', generation, target, number });
     }
   };
@@ -126,16 +132,16 @@ async function run(): Promise<void> {
     writeForEver('disk', async (writes) =>
       session.commit(writes.map(diskWriteOf).filter((write) => write !== undefined)),
     ),
-    writeForEver('engine', async (writes) => {
+    writeForEver('engine', async (writes, number) => {
       const appended = engine.append(
         writes.map(({ name, text }) => ({
           key: utf8(name),
           value: text === undefined ? undefined : name === LAST ? utf8(text) : padded('engine', text),
         })),
       );
-      const committed = engine.commit();
-      await appended;
-      await committed;
+      const flushed = number % FLUSH_EVERY === 0 && engine.flush();
+      const compacted = number % COMPACT_EVERY === 0 && engine.compactAll();
+      await Promise.all([appended, flushed, compacted, engine.commit()]);
     }),
   ]);
 }
