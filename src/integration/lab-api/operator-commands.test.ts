@@ -134,6 +134,21 @@ describe('repair', () => {
     expect(eventsOf(lab, 'AntiEntropyStarted').map(({ peer }) => peer)).toEqual(['n2', 'n3', 'n2']);
   });
 
+  it('preempts a scheduled round, which is repeated afterwards', async () => {
+    const lab = await open({ nodes: 3, antiEntropyIntervalMs: 1000 });
+    const scheduled = () => eventsOf(lab, 'AntiEntropyStarted').filter((each) => each.node === 'n1' && !each.requested);
+    while (scheduled().length === 0) await lab.runFor(4);
+    const now = lab.now();
+    await lab.repair('n1', 'n3');
+    await lab.runFor(1000);
+
+    expect(eventsOf(lab, 'AntiEntropyEnded')).toContainEqual(
+      expect.objectContaining({ outcome: 'preempted', at: now }),
+    );
+    expect(eventsOf(lab, 'AntiEntropyStarted').find(({ requested }) => requested)?.at).toBe(now);
+    expect(scheduled().map(({ peer }) => peer)).toEqual(['n2', 'n2']);
+  });
+
   it('lets the scheduled rounds go on, even if it outlasts their interval', async () => {
     const lab = await open({ nodes: 3, antiEntropyIntervalMs: 100 });
     await lab.cut('n1', 'n2');

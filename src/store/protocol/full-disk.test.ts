@@ -113,6 +113,15 @@ describe('a node with a full disk (rule 34)', () => {
     expect(full.tried).toEqual([]);
   });
 
+  it.each([{ action: 'flush' }, { action: 'compact' }, { action: 'repair', peer: nodeId('n1') }] as const)(
+    'rejects an operator’s $action without touching its disk',
+    (work) => {
+      const request = { operation: requestId('op1'), subject: nodeId('n3'), ...work };
+      const outputs = new FullNode('n3').step({ kind: 'Operate', request });
+      expect(outputs).toMatchObject([{ event: { kind: 'OperationEnded', outcome: 'disk-full' } }]);
+    },
+  );
+
   it('acknowledges a version that it already has', () => {
     expect(kindsSent(new FullNode('n3', {}, { [KEY]: tombstone(2) }).take(put()))).toEqual(['AcknowledgePut']);
   });

@@ -133,6 +133,16 @@ test('what an untraced load hides is null, not 0', async () => {
 });
 
 describe('another number of nodes', () => {
+  test('skips a repair with a missing node, and waits for one that takes longer than it did', async () => {
+    const scenario = await record([{ repair: ['n1', 'n5'] }, { repair: ['n1', 'n2'] }, { flush: 'n1' }]);
+    const config = { nodes: 3, antiEntropy: false, link: { latency: { minMs: 45, maxMs: 45 } } };
+    const { skipped, run } = await runDesign(scenario, { config }, 1, { timing: 'ordered' });
+    expect(skipped).toEqual([expect.stringMatching(/repair n1 with n5.*no node n5/)]);
+
+    const [repair, flush] = run.commands;
+    expect((flush?.at ?? 0) - (repair?.at ?? 0)).toBeGreaterThanOrEqual(90_000);
+  });
+
   test('names the skipped commands of a script and of a run', async () => {
     const steps = [{ kill: 'n5' }, { put: ['k', 1] }];
     for (const scenario of [validateScript({ steps }), await record(steps)]) {

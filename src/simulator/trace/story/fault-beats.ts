@@ -20,11 +20,10 @@ const MAX_NAMED_PAIRS = 4;
 
 const MESSAGE_FATES = { MessageLost: 'dropped', MessageRetimed: 'rescheduled', MessageCopied: 'duplicated' } as const;
 
-const requestedWork = (event: EventOf<'OperationRequested' | 'OperationEnded'>) => ({
-  node: event.subject,
-  action: event.action,
-  peer: event.action === 'repair' ? event.peer : undefined,
-});
+const requestedWork = (event: EventOf<'OperationRequested' | 'OperationEnded'>) =>
+  event.action === 'repair'
+    ? { node: event.subject, action: event.action, peer: event.peer }
+    : { node: event.subject, action: event.action };
 
 export class FaultBeats {
   /** The links that the latest beat changed, and the number of node pairs among them. */

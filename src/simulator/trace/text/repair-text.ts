@@ -53,6 +53,8 @@ function roundOutcomeText(event: EventOf<'AntiEntropyEnded'>): string {
       return `timed out; ${repaired}`;
     case 'other-ring':
       return `postponed because their ring versions differ; ${repaired}`;
+    case 'preempted':
+      return `postponed for a requested repair; ${repaired}`;
     default:
       return assertUnreachable(event.outcome);
   }

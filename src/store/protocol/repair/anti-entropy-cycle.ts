@@ -76,6 +76,12 @@ export function nextPair(core: Core): RangePeerPair | undefined {
   return undefined;
 }
 
+/** Steps back in the cycle, so that a preempted round's pair keeps its turn. REQUIRES: `nextPair` has returned one. */
+export function repeatLastPair({ antiEntropy: state }: Core): void {
+  const length = countPairsInCycle(state.ranges);
+  state.next = (state.next + length - 1) % length;
+}
+
 const nextUrgentPair = (core: Core): RangePeerPair | undefined =>
   core.antiEntropy.urgentPairs.find(({ peer }) => isHealthy(core, peer));
 

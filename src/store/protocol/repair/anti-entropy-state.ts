@@ -13,8 +13,11 @@ export interface RangePeerPair {
 
 export type RoundRequest = Extract<Message, { readonly kind: 'CompareMerkle' | 'ListBucket' | 'ExchangeCopies' }>;
 
-/** `agreed`: the roots matched. `silent`: the peer timed out. `other-ring`: the ring differs or has changed. */
-export type RoundOutcome = 'agreed' | 'exchanged' | 'silent' | 'other-ring';
+/**
+ * `agreed`: the roots matched. `silent`: the peer timed out. `other-ring`: the ring differs or has changed. `preempted`:
+ * a scheduled round gave way to an operator's repair.
+ */
+export type RoundOutcome = 'agreed' | 'exchanged' | 'silent' | 'other-ring' | 'preempted';
 
 export interface Round extends RangePeerPair {
   /** The round's ID, such as `n1.2.7`: node, incarnation and round number. */
@@ -59,7 +62,7 @@ export interface AntiEntropyState {
   round: Round | undefined;
   /** The operator's repair to which `round` belongs. */
   repair: RunningRepair | undefined;
-  /** The repairs that wait for `round` to end, oldest first: at most one for each peer. */
+  /** The repairs that wait for `repair` to end, oldest first: at most one for each peer. */
   readonly waitingRepairs: Map<NodeId, RepairRequest[]>;
   /** Rounds begun since this node started. */
   rounds: number;

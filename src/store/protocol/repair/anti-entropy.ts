@@ -11,7 +11,7 @@ import { type Core, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { RepairRequest } from '../operator/operation';
 import { mergeIntoReplica } from '../replica/replica';
-import { nextPair, scheduleRetryTick, scheduleTickAfterRound } from './anti-entropy-cycle';
+import { nextPair, repeatLastPair, scheduleRetryTick, scheduleTickAfterRound } from './anti-entropy-cycle';
 import type { RangePeerPair, Round, RoundOutcome, RoundRequest } from './anti-entropy-state';
 import type { DifferingKey, MerkleNode } from './comparison';
 import { formatHash, type MerkleTree } from './merkle-tree';
@@ -41,10 +41,19 @@ export function onAntiEntropyTick(core: Core, number: number): void {
   else beginRound(core, pair);
 }
 
-/** Starts an operator's repair now, or when the running round ends. REQUIRES: the disk is not full. */
+/**
+ * Starts an operator's repair now, unless an earlier one is running. A scheduled round gives way, because it could
+ * repair the keys that the operator wants to watch. REQUIRES: the disk is not full.
+ */
 export function requestRepair(core: Core, request: RepairRequest): void {
   queueRepair(core, request);
-  if (core.antiEntropy.round === undefined) beginRequestedRound(core);
+
+  const { round } = core.antiEntropy;
+  if (round === undefined) beginRequestedRound(core);
+  else if (!round.isRequested) {
+    repeatLastPair(core);
+    endRound(core, round, 'preempted');
+  }
 }
 
 function beginRequestedRound(core: Core): void {

@@ -27,19 +27,25 @@ export const OPERATOR_CHECKS: Checks<Said> = {
   },
 };
 
+const peerOf = (said: Said): NodeId | undefined => (said.action === 'repair' ? said.peer : undefined);
+
 /** Returns the time of the operation's command, if that is the one that the statement names. */
-function commandedAt({ node, action, peer }: Said, m: Moment, operation: string | undefined): number | undefined {
+function commandedAt(said: Said, m: Moment, operation: string | undefined): number | undefined {
+  const { node, action } = said;
   return m.witness.commands.find(
     ({ command }) =>
       command.kind === COMMAND_OF[action] &&
       'operation' in command &&
       command.operation === operation &&
       command.node === node &&
-      peer === (command.kind === 'Repair' ? command.peer : undefined),
+      peerOf(said) === (command.kind === 'Repair' ? command.peer : undefined),
   )?.at;
 }
 
-function outcomeClaims({ node, peer, outcome }: Unsuccessful, m: Moment, since: number): Claims {
+function outcomeClaims(said: Unsuccessful, m: Moment, since: number): Claims {
+  const { node, outcome } = said;
+  const peer = peerOf(said);
+
   switch (outcome) {
     case 'nothing-to-do':
       return peer === undefined

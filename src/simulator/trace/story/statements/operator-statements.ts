@@ -4,12 +4,10 @@ import { assertUnreachable } from '#base/assert.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { OperatorOutcome } from '#store/protocol/operator/operation.ts';
 
-/** Only a repair has a `peer`. */
-type Requested = {
-  readonly node: NodeId;
-  readonly action: 'flush' | 'compact' | 'repair';
-  readonly peer: NodeId | undefined;
-};
+type Requested = { readonly node: NodeId } & (
+  | { readonly action: 'flush' | 'compact' }
+  | { readonly action: 'repair'; readonly peer: NodeId }
+);
 
 export const OPERATOR_WORDINGS = {
   'operation-waits': (request: Requested) =>
@@ -17,18 +15,19 @@ export const OPERATOR_WORDINGS = {
   'operation-unsuccessful': outcomeText,
 };
 
-function workText({ action, peer }: Requested): string {
-  if (action === 'repair') return `repair with ${peer}`;
-  return action === 'flush' ? 'flush' : 'compaction';
+function workText(request: Requested): string {
+  if (request.action === 'repair') return `repair with ${request.peer}`;
+  return request.action === 'flush' ? 'flush' : 'compaction';
 }
 
 function outcomeText(ended: Requested & { outcome: Exclude<OperatorOutcome, 'ok'> }): string {
-  const { node, action, peer, outcome } = ended;
+  const { node, action, outcome } = ended;
   const work = workText(ended);
 
   switch (outcome) {
     case 'nothing-to-do':
-      if (action === 'repair') return `${node} and ${peer} replicate no common range, so they have nothing to compare.`;
+      if (action === 'repair')
+        return `${node} and ${ended.peer} replicate no common range, so they have nothing to compare.`;
       return `${node} has nothing to ${action}, because ${action === 'flush' ? 'its memtable is empty' : 'it has no SSTables'}.`;
     case 'node-down':
       return `${node} is down, so its ${work} does not run.`;
