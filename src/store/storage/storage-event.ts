@@ -2,8 +2,9 @@
 
 import { tryTextOf } from '#base/bytes.ts';
 import type { Reason } from '#base/reasons.ts';
-import type { CompactionReason } from './compaction/compaction-plan';
 import type { TablePlace } from './format/version-edit';
+
+export type CompactionReason = 'level-0-full' | 'level-too-large' | 'requested';
 
 export type MemtableLookup = 'hit' | 'miss' | 'tombstone';
 

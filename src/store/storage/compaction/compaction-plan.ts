@@ -6,6 +6,7 @@ import { LEVELS } from '../format/constants';
 import { compareInternalKeys, userKeyOf } from '../format/internal-key';
 import type { TableMeta } from '../format/version-edit';
 import { type Levels, tablesBetween, totalTableBytes } from '../persistence/levels';
+import type { CompactionReason } from '../storage-event';
 
 export type CompactionStyle = 'levelled' | 'size-tiered';
 
@@ -17,8 +18,6 @@ const LEVEL_FACTOR = 10;
 const LEVEL_0_TABLE_BYTES = 16 * 1024 * 1024;
 /** An output table may overlap at most this many tables' worth of the level below. This bounds later compactions. */
 export const GRANDPARENT_TABLES = 10;
-
-export type CompactionReason = 'level-0-full' | 'level-too-large' | 'requested';
 
 export interface CompactionPlan {
   because: CompactionReason;
