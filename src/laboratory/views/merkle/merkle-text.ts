@@ -53,6 +53,7 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
   agreed: 'roots matched',
   silent: 'no response',
   'cut-short': 'interrupted',
+  preempted: 'postponed',
   'other-ring': 'different rings',
 };
 

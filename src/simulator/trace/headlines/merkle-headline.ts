@@ -91,6 +91,7 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
         exchanged: `${both} ${differing === 0 ? 'found no key to repair' : `exchanged ${countOf(differing, 'key')}`}`,
         'cut-short': `${node} went down while comparing with ${peer}`,
         silent: `${peer} did not respond to ${node}`,
+        preempted: `${node} postponed this round for a requested repair`,
         'other-ring': `${both} had different ring versions`,
       };
       return `Past round at ${momentText(startedAt)}: ${outcomes[outcome]}`;
