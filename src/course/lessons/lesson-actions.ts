@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { exactObject } from '#base/text/exact-object.ts';
 import { pathText } from '#base/text/locator.ts';
 import { type RejectAt, validate } from '#base/text/parse-file.ts';
-import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
+import { isOperatorStep, readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 
 export const MAX_REPEATS = 1000;
 
@@ -26,7 +26,7 @@ const stopSchema = exactObject('field', { stopIf: formula });
 const beginSchema = exactObject('field', { begin: z.unknown() });
 
 export type Action =
-  /** With `begin`, the next action runs immediately and the request is awaited at the end of the step. */
+  /** With `begin`, the next action runs immediately. A request is then awaited at the end of the step. */
   | { readonly kind: 'step'; readonly begin: boolean; readonly step: ScriptStep }
   /** Advances to this lab time. As the last action, it ends the step even with requests in flight. */
   | { readonly kind: 'at'; readonly ms: number }
@@ -67,8 +67,11 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
     const step = readStep(validateFields(beginSchema, given, reject).begin, (path, message) =>
       reject(['begin', ...path], message),
     );
-    if (!('put' in step || 'get' in step || 'delete' in step))
-      reject(['begin'], 'begin accepts only put, get or delete; other actions take effect immediately');
+    if (!('put' in step || 'get' in step || 'delete' in step || isOperatorStep(step)))
+      reject(
+        ['begin'],
+        'begin accepts only put, get, delete, flush, compact or repair; other actions take effect immediately',
+      );
     return [{ kind: 'step', begin: true, step }];
   }
   return [{ kind: 'step', begin: false, step: readStep(given, reject) }];

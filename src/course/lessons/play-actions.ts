@@ -3,8 +3,8 @@
 import { type LabTime, labTime, nodeId, requestId } from '#base/ids.ts';
 import { LabError, thrownMessage } from '#base/lab-error.ts';
 import type { ObservableLab, OperationResult } from '#simulator/lab/api/lab-api.ts';
-import { runStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
-import { readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
+import { runStep, sendOperatorStep, sendRequestStep } from '#simulator/lab/scripts/script.ts';
+import { isOperatorStep, readStep, type ScriptStep } from '#simulator/lab/scripts/script-steps.ts';
 import { holds } from '../formulas/claims';
 import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
@@ -88,8 +88,9 @@ export class Player {
         this.#bindResultName(step);
         const shown = 'context' in step ? this.#pending.find(({ as }) => as === step.context) : undefined;
         if (shown?.as !== undefined) await this.#recordResult(shown.as, shown.answer);
-        if (action.begin) this.#beginRequest(step);
-        else await runStep(this.#lab, step, this.#results);
+        if (!action.begin) await runStep(this.#lab, step, this.#results);
+        else if (isOperatorStep(step)) void markHandled(sendOperatorStep(this.#lab, step));
+        else this.#beginRequest(step);
         return;
       }
 
@@ -136,9 +137,7 @@ export class Player {
   #beginRequest(step: ScriptStep): void {
     const answer = sendRequestStep(this.#lab, step, this.#results);
     if (answer === undefined) return;
-    // Suppress an unhandled rejection without awaiting the promise, which would advance the clock.
-    Promise.prototype.then.call(answer, undefined, () => undefined);
-    this.#pending.push({ as: 'as' in step ? step.as : undefined, answer });
+    this.#pending.push({ as: 'as' in step ? step.as : undefined, answer: markHandled(answer) });
   }
 
   async #runUntil(formula: string, withinMs: number): Promise<void> {
@@ -158,6 +157,12 @@ export class Player {
   #currentScope(): FormulaScope {
     return { trace: this.#lab.trace, from: this.#from, to: NOW, names: this.names, beside: new Map() };
   }
+}
+
+/** Suppresses an unhandled rejection without awaiting the promise, which would advance the clock. */
+function markHandled<T>(promise: Promise<T>): Promise<T> {
+  Promise.prototype.then.call(promise, undefined, () => undefined);
+  return promise;
 }
 
 /** Lets a group of a partition name a list control, as in `[["{side}"]]`. */

@@ -12,6 +12,7 @@ import { isLargeCluster } from '#base/cluster-size.ts';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '#base/ids.ts';
 import { type MaybePromise, runSteps, type Steps, wait } from '#base/maybe-promise.ts';
 import { reportLabTime } from '#base/time-meter.ts';
+import { operationEnded } from '#store/protocol/operator/operation.ts';
 import { CORRUPT } from '#store/storage/format/corruption.ts';
 import { pacedLatencyMs, type Scene } from '../../wire/auto-speed';
 import type { Executor } from '../../wire/executor';
@@ -150,19 +151,24 @@ export class ClusterRun {
     return this.#state.router.closedCount;
   }
 
-  /** True if the request, or the load generator run, with this ID is still in progress. */
+  /** True if the request, load or operation with this ID is still in progress. */
   isOpen(request: RequestId): boolean {
-    return this.#state.router.isOpen(request) || this.#state.loads.isRunning(request);
+    const { router, loads, operations } = this.#state;
+    return router.isOpen(request) || loads.isRunning(request) || operations.isOpen(request);
   }
 
   isAnswered(request: RequestId): boolean {
     return this.#state.router.isAnswered(request);
   }
 
-  /** The paused node, if any, that keeps a request or load from finishing. */
+  /** The paused node, if any, that keeps a request, load or operation from finishing. */
   blockingPausedNode(request: RequestId): NodeId | undefined {
-    const { router, loads } = this.#state;
-    return router.blockingPausedNode(request) ?? loads.pausedNodeBlockingLoad(request, this.#now);
+    const { router, loads, operations } = this.#state;
+    return (
+      router.blockingPausedNode(request) ??
+      operations.blockingPausedNode(request) ??
+      loads.pausedNodeBlockingLoad(request, this.#now)
+    );
   }
 
   /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */
@@ -270,6 +276,8 @@ export class ClusterRun {
     for (const record of paused) {
       if (record.paused) recorder.recordLabEvent(this.#now, { kind: 'NodePaused', subject: record.node });
     }
+    for (const request of standing?.operations ?? [])
+      recorder.recordLabEvent(this.#now, operationEnded(request, 'interrupted'));
   }
 
   *#apply(commands: readonly Command[]): Steps<LoggedCommand[]> {
