@@ -139,11 +139,17 @@ for (const speed of ['quickly', 'slowly'] as const)
     test('a Merkle repair, and then a join', { tag: '@nightly' }, async ({ page }) => {
       const { click, press } = await begin(page);
       await showTab(page, 'Merkle');
-      await press('Make two replicas differ');
-      await press('Reconnect and watch the repair');
+      await putByHand(page, 'cart', 'pen');
+      await page.getByRole('button', { name: /^Cut off n\d$/ }).click();
+      await putByHand(page, 'cart', 'ink');
+      await expect(page.locator('[data-found=cart]')).toContainText('is stale');
+      await press('Repair now');
+      await expect(page.getByRole('button', { name: 'Next step' })).toBeVisible();
+      await click('Play');
       const causes = () =>
         inPage(page, (lab) => lab.events({ kind: 'VersionStored' }).map((e) => 'cause' in e && e.cause));
-      await expect.poll(causes).toContain('anti-entropy');
+      await expect.poll(causes, { timeout: 60_000 }).toContain('anti-entropy');
+      await press('Heal the other links');
 
       await showTab(page, 'Overview');
       await openAddNode(page);

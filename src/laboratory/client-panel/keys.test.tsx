@@ -1,11 +1,9 @@
 // Choosing keys and clients: the row of recent keys above the network, and the form that follows it.
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { createActions } from '../actions/actions';
 import { AddNodeDialog } from '../membership/add-node-dialog';
 import { createLab, mount, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
-import { makeReplicasDiffer } from '../views/merkle/merkle-actions';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -76,15 +74,6 @@ it('does not replace siblings with an empty box', async () => {
   await expect.element(field('Value')).toHaveFocus();
   await expect.element(field('Value')).toHaveValue('');
   expect(lab.commandLog()).toHaveLength(3);
-});
-
-it('keeps phone and laptop in the picture when the Merkle view makes two replicas differ', async () => {
-  const lab = await mountLaboratory();
-  await makeReplicasDiffer(lab, createActions(lab));
-
-  await expect.poll(shownKey).toMatch(/^item:/);
-  const clients = () => all('[data-ring] [data-client]').map(({ dataset }) => dataset.client);
-  await expect.poll(() => clients().toSorted()).toEqual(['laptop', 'phone']);
 });
 
 it.each([

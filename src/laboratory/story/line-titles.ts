@@ -60,6 +60,9 @@ const TITLES: Titles = {
     `Link settings: ${extent === 'several' ? 'several links' : linksText({ pairs: 1, from, to, isBothWays: extent === 'both-ways' })}`,
   'message-changed': ({ from, to, fate }) => `Message ${from} → ${to} ${fate}`,
 
+  'merkle-all-agree': ({ node, peer }) => `Repair: ${node} and ${peer} already agree`,
+  'merkle-overtaken': () => 'Anti-entropy finds nothing left',
+
   'marked-down': detectionTitle,
   'gossip-marked-down': detectionTitle,
   'seen-up': ({ of }) => `Gossip hears from ${of} again`,

@@ -18,7 +18,7 @@ import { currentAttempt } from '../session/lesson-attempt';
 
 /** The keys are at height 0, their hashes at 1, and the buckets at 2. */
 const BUCKET_HEIGHT = 2;
-/** Inspection lists the keys of only a few buckets. */
+/** Only so small a tree is drawn whole. */
 const MAX_BUCKETS = 4;
 const HASH_DIGITS = 4;
 /** In a picture's units. */
@@ -87,12 +87,11 @@ function GrowingTree({ comparison, side, height, room }: GrowingTreeProps) {
   const fitted = useFitted(room, (within) => {
     const columns = Math.max(1, Math.floor((within.width / buckets - 12) / (KEY_WIDTH + 4)));
     const keysHeight = Math.ceil(mostKeys / columns) * KEY_HEIGHT + 10;
-    return layOutMerkle(
-      { scene, focus: undefined, isOpened: false, hasHashes: true, keysHeight, costHeight: 0 },
-      within,
-    );
+    const free = { ...within, height: within.height - keysHeight };
+    const tree = layOutMerkle({ scene, focus: undefined, hasHashes: true, hasKeys: false }, free);
+    return { ...tree, tree, panel: { y: tree.height + 4, height: keysHeight - 4 }, height: tree.height + keysHeight };
   });
-  const { nodes, keys: panel } = fitted.layout;
+  const { nodes, tree, panel } = fitted.layout;
 
   return (
     <Picture fitted={fitted}>
@@ -124,7 +123,7 @@ function GrowingTree({ comparison, side, height, room }: GrowingTreeProps) {
           )
         );
       })}
-      <MerkleTree scene={scene} layout={fitted.layout} />
+      <MerkleTree scene={scene} layout={tree} />
     </Picture>
   );
 }

@@ -17,8 +17,8 @@ import { mountLaboratory } from '../../testing/mount-page';
 import { pointAtRing } from '../../testing/ring-pointer';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
-import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
+import { LOOKS } from '../merkle/sign';
 import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 import { RingRow } from '../ring/ring-row';
 import { placeOfToken, walkOf } from '../ring/walk/walk';
@@ -493,8 +493,10 @@ describe('the figures of data', () => {
       const tops = all('[data-status=sibling]').map((card) => card.getBoundingClientRect().top);
       expect(tops).toEqual([tops[0], tops[0]]);
       expect(textsOf('[data-differs]')).toEqual(CHANGES);
-      expect(textsOf('#merkle :is(h2, [data-key])')).toEqual(['If n1 and n4 compared their trees', `${SEAT} D3 D2`]);
-      expect(all('#merkle [data-key] path').map((sign) => sign.getAttribute('d'))).toEqual([LOOKS.differs.sign]);
+      expect(textsOf('#merkle h2')).toEqual(['If n1 and n4 compared their trees']);
+      expect(all(`#merkle [data-key="${SEAT}"] path`).map((sign) => sign.getAttribute('d'))).toEqual([
+        LOOKS.differs.sign,
+      ]);
 
       const [cut] = lab.trace.latest().links.cut.values();
       useUiStore.getState().goTo({ at: cut?.since ?? lab.now() });

@@ -1,40 +1,52 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import type { Actions } from '../../actions/actions';
+import { actionBefore } from '../../state/action-history';
 import { useRuns } from '../../state/runs';
-import { addKeys, nextStep, watchRepair } from './merkle-actions';
+import { addKeys, repairNow, replicaToMiss } from './merkle-actions';
 
 afterEach(() => useRuns.setState({ mainLab: undefined })); // test files share their modules
 
-it.each(['n1', 'n2'])('lets the displayed pair, %s and n3, make the repair, and heals every link', async (peer) => {
-  const lab = await create({ nodes: 3, hintedHandoff: false });
-  useRuns.setState({ mainLab: lab }); // only the displayed lab plays
+const N1 = nodeId('n1');
+const N2 = nodeId('n2');
+const N3 = nodeId('n3');
+
+it('heals only the pair’s link and repairs at the same lab time, as one action', async () => {
+  const lab = await create({ nodes: 3 });
+  useRuns.setState({ mainLab: lab });
   await lab.partition([['n3']]);
   await lab.put('cart', 'pen', { via: 'n1' });
-  const actions: Partial<Actions> = { healLink: (a, b) => lab.heal(a, b), healAll: () => lab.heal() };
-  vi.spyOn(lab, 'play').mockImplementation(() => lab.runFor(300));
-  const { result } = await lab.inspect({ kind: 'Merkle', changes: [], nodes: [...lab.view('nodes').keys()] });
-  const pair = [nodeId(peer), nodeId('n3')] as const;
-  await watchRepair(lab, actions as Actions, { range: result.differing[0]?.range ?? '', pair });
-  const repairs = [...lab.view('merkle').differed.values()].filter(({ keysDiffering }) => keysDiffering > 0);
-  expect(repairs.map(({ node, peer }) => [node, peer].sort())).toEqual([pair]);
-  expect(lab.view('links').cut.size).toBe(0);
+  await lab.runFor(1000);
+
+  const at = lab.now();
+  await repairNow(lab, [N1, N3]);
+  await lab.runFor(300);
+  expect(lab.commandLog().slice(actionBefore(lab)?.from)).toMatchObject([
+    { at, command: { kind: 'Heal' } },
+    { at, command: { kind: 'Repair' } },
+  ]);
+  expect(lab.view('versions').get('cart')?.holders.get(N3)?.cause).toBe('anti-entropy');
+  expect(lab.view('links').cut.size).toBe(2);
   await lab.close();
 });
 
-it('offers no repair for two replicas whose roots match, but points to the pair that differs', async () => {
-  const lab = await create({ nodes: 3, hintedHandoff: false });
-  await lab.partition([['n3']]);
-  await lab.put('cart', 'pen', { via: 'n1' });
-  const stepFor = async (peer: string) => {
-    const query = { kind: 'Merkle', changes: [], nodes: [...lab.view('nodes').keys()] } as const;
-    const range = (await lab.inspect(query)).result.comparison?.range;
-    return nextStep((await lab.inspect({ ...query, range, pair: [nodeId('n1'), nodeId(peer)] })).result);
-  };
+it('never offers to cut off the coordinator of the next write, and notices a replica that is already down', async () => {
+  const lab = await create();
+  const targetVia = (entry: string) => replicaToMiss(lab.trace.latest(), [N3, N1, N2], nodeId(entry));
+  expect(['n1', 'n3', 'n5'].map((entry) => targetVia(entry)?.node)).toEqual(['n3', 'n2', 'n2']);
 
-  expect(await stepFor('n2')).toMatchObject({ kind: 'show-pair', replicas: { pair: ['n1', 'n3'] } });
-  expect(await stepFor('n3')).toMatchObject({ kind: 'watch-repair', replicas: { pair: ['n1', 'n3'] } });
+  await lab.kill('n2');
+  expect(targetVia('n1')).toEqual({ node: 'n2', isCutOff: true });
+  await lab.close();
+});
+
+it('inspects the keys of every occupied bucket', async () => {
+  const lab = await create({ nodes: 3 });
+  const keys = Array.from({ length: 20 }, (_, i) => `key ${i}`);
+  await Promise.all(keys.map((key) => lab.put(key, 1, { w: 3 })));
+
+  const { result } = await lab.inspect({ kind: 'Merkle', changes: [], nodes: [N1, N2] });
+  expect(result.comparison?.listed.flatMap((bucket) => bucket.keys.map(({ key }) => key)).sort()).toEqual(keys.sort());
   await lab.close();
 });
 

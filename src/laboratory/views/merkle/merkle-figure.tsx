@@ -1,4 +1,4 @@
-// The Overview's figure for Merkle trees: two replicas' root hashes, and the path down to a key in which they differ.
+// The Overview's figure for Merkle trees: the Merkle view's drawing in less room.
 import { type NodeId, nodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
@@ -9,14 +9,17 @@ import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { useHiddenParts } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/running-load';
-import { FigureFrame } from '../common/figure-frame';
+import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { useSubject } from '../common/use-subject';
-import { DotTree, type FoundKey, heldWords } from './dot-tree';
+import { Picture } from '../picture/picture';
+import { FONT } from '../picture/picture-layout';
 import { heldBy } from './key-repair';
+import { layOutMerkle } from './merkle-layout';
 import { headlineOf } from './merkle-model';
 import { differsAt, type TreeScene } from './merkle-scene';
 import { describeTree, otherPairsText, repairsText } from './merkle-text';
-import { shownTreeOf } from './shown-tree';
+import { MerkleTree } from './merkle-tree';
+import { type ShownTree, shownTreeOf } from './shown-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
 const INTRODUCTION = 'Replicas compare trees of hashes, and follow those that differ down to the keys.';
@@ -30,11 +33,11 @@ export function MerkleFigure() {
   const found = replicaDifferences(view);
   const isBusy = isLoaded(view);
   // The replicas are read again as soon as the row's finding changes, so that the figure does not lag behind it.
-  const shown = useMerkle(undefined, isBusy ? String(found.kind === 'differ') : JSON.stringify(found));
+  const shown = useMerkle(undefined, { epoch: isBusy ? String(found.kind === 'differ') : JSON.stringify(found) });
   const { round, survey, pending, problem } = shown;
 
   if (shown.scene === undefined || (!isBusy && isOutdated(shown, found))) {
-    const { scene: blank, hasTree } = shownTreeOf(blankScene(Math.log2(config.merkleBuckets)), hidden);
+    const blank = shownTreeOf(blankScene(Math.log2(config.merkleBuckets)), hidden);
     const absence = config.n === 1 ? 'only one replica' : 'no keys yet';
     const reading = pending && found.kind !== 'empty' ? 'reading the replicas…' : absence;
     const status = problem === undefined ? reading : 'not compared';
@@ -45,12 +48,13 @@ export function MerkleFigure() {
         note={<SteadyNote text={problem ?? survey?.problems[0] ?? INTRODUCTION} />}
         isLoading={pending}
       >
-        {(room) => hasTree && <DotTree scene={blank} status={status} room={room} />}
+        {(room) => blank.hasTree && <SmallTree tree={blank} status={status} room={room} />}
       </FigureFrame>
     );
   }
 
-  const { scene, hasTree, hasHashes, hasKeys, hasLabels, hasNote } = shownTreeOf(shown.scene, hidden);
+  const tree = shownTreeOf(shown.scene, hidden, shown.outline);
+  const { scene, hasTree, hasKeys, hasLabels, hasNote } = tree;
   const leaf = hasTree && hasKeys && hasLabels ? foundKey(shown, scene, view) : undefined;
   // The versions of another key have the same names and colours as those on the cards.
   const key = leaf && shownKey !== undefined && leaf.key !== shownKey ? { ...leaf, key: undefined, held: [] } : leaf;
@@ -66,17 +70,33 @@ export function MerkleFigure() {
       isLoading={pending}
     >
       {(room) =>
-        hasTree && (
-          <DotTree
-            {...{ scene, room, hasHashes }}
-            outline={shown.outline}
-            focus={shown.bucket}
-            found={key}
-            isStill={isBusy}
-          />
-        )
+        hasTree && <SmallTree {...{ tree, room }} focus={shown.bucket} markedKey={shown.markedKey} isStill={isBusy} />
       }
     </FigureFrame>
+  );
+}
+
+interface SmallTreeProps {
+  readonly tree: ShownTree;
+  readonly focus?: number | undefined;
+  readonly markedKey?: string | undefined;
+  readonly status?: string;
+  readonly isStill?: boolean;
+  readonly room: FigureRoom;
+}
+
+function SmallTree({ tree, focus, isStill = false, room, ...rest }: SmallTreeProps) {
+  const { scene, outline, hasHashes, hasKeys } = tree;
+  const scale = room.fontPx / FONT.small;
+  const free = { width: room.width / scale, height: room.height / scale };
+  const layout = layOutMerkle({ scene: outline, focus, hasHashes, hasKeys, mustFit: true }, free);
+
+  return (
+    <div aria-hidden className="flex size-full">
+      <Picture fitted={{ layout, scale }} isStill={isStill}>
+        <MerkleTree {...{ scene, layout, focus, hasHashes, ...rest }} />
+      </Picture>
+    </div>
   );
 }
 
@@ -99,35 +119,48 @@ function isOutdated({ pending, round, survey }: ShownMerkle, { kind }: ReplicaDi
   return kind === 'empty' || kind === (survey.differingCount === 0 ? 'differ' : 'agree');
 }
 
-/** Returns the key at the end of the lit path. A round that is still descending has not found it. */
-function foundKey(shown: ShownMerkle, { pair }: TreeScene, view: ClusterView): FoundKey | undefined {
-  const { round, bucket, comparison, transfer, progress } = shown;
-  if (bucket === undefined || round?.bucketsListed.includes(bucket) === false) return undefined;
+/** The labels of a replica's versions. A version that is not in the trace has none. */
+type Labels = readonly (string | undefined)[];
 
+interface DescribedKey {
+  /** Undefined if it is another key than the screen is about. */
+  readonly key: string | undefined;
+  /** In the order of the scene's pair. */
+  readonly held: readonly Labels[];
+  readonly isRepaired: boolean;
+}
+
+function foundKey({ found, progress }: ShownMerkle, { pair }: TreeScene, view: ClusterView): DescribedKey | undefined {
+  if (found === undefined) return undefined;
+
+  const { key, records, transfer } = found;
   if (transfer !== undefined) {
-    const { key } = transfer.repair;
     const held = pair.map((node) => heldBy(view, key, node).map(({ label }) => label));
     return { key, held, isRepaired: progress !== 'unsent' && held[0]?.join() === held[1]?.join() };
   }
 
-  const row = comparison?.listed.find((each) => each.bucket === bucket)?.keys.find(({ differs }) => differs);
-  if (comparison === undefined || row?.versions === undefined) return undefined;
-
   const labelsOn = (node: NodeId) =>
-    (row.versions?.[comparison.pair.indexOf(node)]?.siblings ?? []).map(
-      ({ dot }) => view.versions.get(row.key)?.versions.get(versionId(dot))?.label,
-    );
-  return { key: row.key, held: pair.map(labelsOn), isRepaired: false };
+    (records?.get(node)?.siblings ?? []).map(({ dot }) => view.versions.get(key)?.versions.get(versionId(dot))?.label);
+  return records && { key, held: pair.map(labelsOn), isRepaired: false };
 }
 
-function describeKey({ key, held, isRepaired }: FoundKey, { pair }: TreeScene): string {
+const MAX_LABELS = 2;
+
+function heldText(labels: Labels): string {
+  if (labels.length === 0) return 'no value';
+  return labels.includes(undefined) || labels.length > MAX_LABELS
+    ? countOf(labels.length, 'version')
+    : labels.join(' and ');
+}
+
+function describeKey({ key, held, isRepaired }: DescribedKey, { pair }: TreeScene): string {
   if (key === undefined) return ` Another key ${isRepaired ? 'is repaired' : 'differs'}.`;
 
-  const sides = held.map((labels, side) => `${pair[side]} has ${heldWords(labels).join(' and ')}`);
+  const sides = held.map((labels, side) => `${pair[side]} has ${heldText(labels)}`);
   return ` ${key} ${isRepaired ? 'is repaired' : 'differs'}: ${sides.join(', ')}.`;
 }
 
-function noteText(shown: ShownMerkle, key: FoundKey | undefined): string {
+function noteText(shown: ShownMerkle, key: DescribedKey | undefined): string {
   const { round, moving, survey, comparison } = shown;
   const headline = headlineOf(shown, false);
   if (headline === undefined) return '';

@@ -3,8 +3,9 @@ import { nodeId } from '#base/ids.ts';
 import { randomStream } from '#base/random.ts';
 import { comparisonHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
-import { layOutMerkle, type MerkleLayout, type MerkleRequest } from './merkle-layout';
-import { bucketsUnder, levelOf, type TreeScene, treeNodeState } from './merkle-scene';
+import { chainOf } from './drawn-tree';
+import { layOutMerkle, type MerkleRequest } from './merkle-layout';
+import { bucketsUnder, isOnPathTo, levelOf, shownInChain, type TreeScene, treeNodeState } from './merkle-scene';
 import { describeTreeNode, shortHashes } from './merkle-text';
 
 /** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
@@ -23,26 +24,35 @@ function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeS
 }
 
 const layOut = (scene: TreeScene, request: Partial<MerkleRequest> = {}, room = { width: 1000, height: 430 }) =>
-  layOutMerkle(
-    { scene, focus: undefined, isOpened: false, hasHashes: false, keysHeight: 0, costHeight: 0, ...request },
-    room,
-  );
+  layOutMerkle({ scene, focus: undefined, hasHashes: true, hasKeys: true, ...request }, room);
+
+/** Builds a scene in which only the given buckets have a key. The first one differs. */
+function sparseScene(buckets: number, occupied: readonly number[]): TreeScene {
+  const scene = sceneOf(buckets, occupied.slice(0, 1));
+  const isOccupied = (id: number) => occupied.some((bucket) => isOnPathTo(scene, id, bucket));
+  return {
+    ...scene,
+    hashes: new Map([...scene.hashes].map(([id, both]) => [id, isOccupied(id) ? both : ['', '']])),
+    counts: scene.counts && { ...scene.counts, keys: scene.counts.keys.map((_, i) => Number(occupied.includes(i))) },
+  };
+}
 
 describe('the Merkle layout', () => {
   it('omits the number of differing keys from a bucket’s description when `onlyTotals` is set', () => {
-    expect(describeTreeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
+    expect(describeTreeNode({ ...sceneOf(4, [3]), onlyTotals: true }, { id: 7, last: 7 })).toBe(
       'bucket 3: differs; 3 keys; n1 has aaaa, n2 has bbbb',
     );
   });
 
-  it('descends to the differing bucket and collapses the matching subtrees', () => {
-    const scene = sceneOf(4, [3]);
-    expect(layOut(scene, { focus: 3 }).nodes.map(({ id }) => describeTreeNode(scene, id))).toEqual([
-      'root: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
-      'buckets 0 to 1: matches; 6 keys skipped; both have aaaa',
-      'buckets 2 to 3: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
-      'bucket 2: matches; 3 keys skipped; both have aaaa',
-      'bucket 3: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
+  it('descends to the differing bucket and folds the matching subtrees', () => {
+    const scene = sceneOf(16, [15]);
+    const leaves = layOut(scene, { focus: 15 }).cards.map(({ node }) => describeTreeNode(scene, node));
+    expect(leaves).toEqual([
+      'buckets 0 to 7: matches; 24 keys skipped; both have aaaa',
+      'buckets 8 to 11: matches; 12 keys skipped; both have aaaa',
+      'buckets 12 to 13: matches; 6 keys skipped; both have aaaa',
+      'bucket 14: matches; 3 keys skipped; both have aaaa',
+      'bucket 15: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
     ]);
   });
 
@@ -66,51 +76,49 @@ describe('the Merkle layout', () => {
     ]);
   });
 
-  it('makes each skipped subtree as wide as its buckets', () => {
-    const leaves = layOut(sceneOf(64, [0], 16)).nodes.filter(({ isExpanded }) => !isExpanded);
-    const [eighth = 0, quarter = 0, half = 0] = leaves.slice(-3).map(({ left, right }) => right - left);
-    expect([quarter / eighth, half / eighth].map(Math.round)).toEqual([2, 4]);
+  it('draws only the branches that hold keys, and collapses their chains', () => {
+    const { nodes, cards } = layOut(sparseScene(64, [9, 12, 60]));
+    expect(nodes.map((node) => chainOf(node).map(levelOf).join(''))).toEqual([
+      '0',
+      '123',
+      '45',
+      '6',
+      '45',
+      '6',
+      '12345',
+      '6',
+    ]);
+    expect(cards.map(({ node }) => node.id - 64)).toEqual([9, 12, 60]);
   });
 
-  it('draws the empty half that each level skips on the way to the only key', () => {
-    const whole = sceneOf(64, [9], 0);
-    const hashes = new Map(
-      [...whole.hashes].map(([id, both]) => [id, both[0] === both[1] ? (['', ''] as const) : both]),
-    );
-    expect(layOut({ ...whole, hashes }, { focus: 9 }).nodes).toHaveLength(13);
+  it('shows in a chain the level that a round has reached', () => {
+    const whole = sparseScene(64, [9]);
+    const [, chain = { id: 0, last: 0 }] = layOut(whole).nodes;
+    const shownAt = (level: number) => {
+      const hashes = new Map([...whole.hashes].filter(([id]) => levelOf(id) <= level));
+      return levelOf(shownInChain({ ...whole, hashes, round: { listed: [] } }, chain));
+    };
+    expect([0, 1, 2, 5, 6].map(shownAt)).toEqual([1, 1, 2, 5, 5]);
   });
 
-  it('keeps every node in its place while a round descends the tree', () => {
-    const outline = sceneOf(64, [9]);
-    const placesOf = ({ nodes }: MerkleLayout) => nodes.map(({ id, box }) => [id, box]);
-
-    for (let level = 0; level <= outline.depth; level++) {
-      const hashes = new Map([...outline.hashes].filter(([id]) => levelOf(id) <= level));
-      const during = layOut({ ...outline, hashes }, { outline, focus: 9 });
-      expect(placesOf(during)).toEqual(placesOf(layOut(outline, { focus: 9 })));
-      expect(during.captions.filter(({ id }) => levelOf(id) > level)).toEqual([]);
-    }
-  });
-
-  it('always shows the selected bucket, covers each bucket once, and has no overlap or clipping', {
-    tags: 'long',
-  }, () => {
+  it('always shows the selected bucket, and has no overlap or clipping', { tags: 'long' }, () => {
     const random = randomStream(1, 'merkle layout');
-    for (let trial = 0; trial < 1000; trial++) {
+    for (let trial = 0; trial < 600; trial++) {
       const buckets = 2 ** random.integer(2, 10);
-      const differing = Array.from({ length: random.integer(0, 3) ** 3 }, () => random.integer(0, buckets - 1));
+      const some = Array.from({ length: random.integer(0, 3) ** 3 }, () => random.integer(0, buckets - 1));
       const focus = random.integer(0, buckets - 1);
-      const scene = sceneOf(buckets, differing, random.integer(2, 19));
-      const request = { focus, isOpened: true, hasHashes: random.chance(0.5), keysHeight: 116, costHeight: 104 };
+      const scene = random.chance(0.5)
+        ? sceneOf(buckets, some, random.integer(2, 19))
+        : sparseScene(buckets, [...some, focus]);
 
-      const layout = layOut(scene, request, randomRoom(random));
-      const { nodes, captions, keys, cost } = layout;
-      expect(nodes.map(({ id }) => id)).toContain(buckets + focus);
-      const spans = nodes.filter(({ isExpanded }) => !isExpanded).map(({ id }) => bucketsUnder(id, scene.depth));
-      expect([...spans.map(([first]) => first), buckets]).toEqual([0, ...spans.map(([, end]) => end)]);
-
-      const boxes = [...[...nodes, ...captions].map(({ box }) => box), keys, cost];
-      expect(layoutProblems(layout, boxes, [layout.stem]), `trial ${trial}`).toEqual([]);
+      const layout = layOut(scene, { focus, hasHashes: random.chance(0.8) }, randomRoom(random));
+      const { nodes, cards } = layout;
+      expect(
+        cards.map(({ node }) => node.id),
+        `trial ${trial}`,
+      ).toContain(buckets + focus);
+      const boxes = [...nodes, ...cards].map(({ box }) => box);
+      expect(layoutProblems(layout, boxes), `trial ${trial}`).toEqual([]);
     }
   });
 

@@ -2,15 +2,32 @@
 
 import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
-import type { MerkleComparison, MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
+import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '#simulator/lab/inspection/queries.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { comparisonHeadline, pairByName, roundHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
-import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
+import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { findRound, latestRepair, roundAtStep, runningRound } from '../../selectors/subject';
 import { type MerkleChoice, NOW } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
 import { findKeyRepair, type KeyRepair } from './key-repair';
-import { differsAt, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
+import { bucketOfKey, differsAt, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
+
+/** The differing key at the end of the lit path. */
+export interface FoundKey {
+  readonly key: string;
+  readonly bucket: number;
+  /** Its record on each replica that has one, if they were read. */
+  readonly records: ReadonlyMap<NodeId, ReplicaSummary | undefined> | undefined;
+  /** Set if the scene shows the round that moves it. */
+  readonly transfer: KeyRepair | undefined;
+}
+
+/** What the laboratory's view prefers to show, unless a round, a caption or the user's choice names other replicas. */
+export interface Preference {
+  /** Whether the range of the selected key comes before one that differs. */
+  readonly followsKey?: boolean;
+  readonly replica?: NodeId | undefined;
+}
 
 export interface MerkleModel {
   /** Undefined when the view shows the replicas' current state instead of a round. */
@@ -25,13 +42,16 @@ export interface MerkleModel {
   readonly outline: TreeScene | undefined;
   /** The latest comparison that found a difference. The view stays with its key until the user moves on. */
   readonly difference: MerkleComparison | undefined;
-  /** The bucket of the key in question, or else the first one that differs or was repaired. */
+  /** The key that stands out: the found one, or else the selected one. */
+  readonly markedKey: string | undefined;
+  readonly found: FoundKey | undefined;
+  /** A bucket that differs or was repaired, or else the selected key's. */
   readonly bucket: number | undefined;
   /** The value that `moving` moves, and whether that has arrived. */
   readonly repair: KeyRepair | undefined;
   readonly isStored: boolean;
-  /** The same, if the scene shows that round. */
-  readonly transfer: { readonly round: MerkleRoundView; readonly repair: KeyRepair } | undefined;
+  /** Says what updated the replica before the round could. */
+  readonly overtakenBy: string | undefined;
   /** The round whose cost can be shown, and that can be replayed. */
   readonly lastRound: MerkleRoundView | undefined;
 }
@@ -59,7 +79,12 @@ export function shownRound(moment: RoundMoment, chosen?: string, range = moment.
 }
 
 /** Returns the round to show, and the inspection that the model needs: at the round's start, or else at the playhead. */
-export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?: MerkleComparison) {
+export function merkleSubject(
+  moment: Moment,
+  choice: MerkleChoice,
+  difference?: MerkleComparison,
+  { followsKey, replica }: Preference = {},
+) {
   const { view, nodes, settings, selection } = moment;
   const hasPair = selection.pair !== undefined;
 
@@ -74,10 +99,12 @@ export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?:
   // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
   const { changes } = view.ring;
   const { key } = selection;
-  const first: readonly NodeId[] = [...(pair ?? []), ...(key ? preferenceListOf(settings, key, changes) : [])];
+  const home = key ? preferenceListOf(settings, key, changes) : [];
+  const first: readonly NodeId[] = [...(pair ?? []), ...home];
+  const range = wanted.range ?? (followsKey && key ? home.toSorted().join() : undefined);
   const replicas =
     round === undefined
-      ? { nodes: [...new Set([...first, ...nodes])], range: wanted.range, pair, node: selection.node }
+      ? { nodes: [...new Set([...first, ...nodes])], range, pair, node: selection.node ?? replica }
       : { nodes: [round.node, round.peer], range: round.range, pair: [round.node, round.peer] as const };
 
   return { round, repaired, query: { kind: 'Merkle' as const, changes, key, bucket: choice.bucket, ...replicas } };
@@ -85,6 +112,7 @@ export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?:
 
 export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: InspectedTrees): MerkleModel {
   const { view } = moment;
+  const { key } = moment.selection;
   const { survey, isPending } = inspected;
   const { round, repaired } = merkleSubject(moment, choice, inspected.difference);
   const moving = round ?? repaired;
@@ -96,20 +124,25 @@ export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: Ins
   const own = difference?.range === moving?.range ? difference : undefined;
 
   const isMatch = trees !== undefined && !differsAt(trees, 1);
-  const outline = round && (trees ?? (own && treesOf(own)));
+  const whole =
+    comparison ?? (round && own?.pair.every((node) => node === round.node || node === round.peer) ? own : undefined);
+  const outline = round && whole && treesOf(whole);
   const current = isMatch && repaired ? { ...trees, repaired: repaired.bucketsListed } : trees;
   const scene = round === undefined ? current : sceneOfRound(round, outline?.counts);
 
-  const known = difference?.listed[0]?.bucket;
-  const bucket =
-    scene && differsAt(outline ?? scene, 1)
-      ? (comparison?.listed[0]?.bucket ?? known)
-      : (scene?.repaired?.find((each) => each === known) ?? scene?.repaired?.[0]);
-
   const repair = moving && repairIn(moving, moment, own);
-  const holder = repair && view.versions.get(repair.key)?.holders.get(repair.to);
-  const isStored = moving !== undefined && holder !== undefined && holder.since > moving.startedAt;
-  const transfer = (round !== undefined || isMatch) && moving && repair ? { round: moving, repair } : undefined;
+  const { isStored, overtakenBy } = deliveryOf(view, moving, repair);
+  const transfer = round !== undefined || (isMatch && moving?.range === comparison?.range) ? repair : undefined;
+
+  const all = outline ?? scene;
+  const isDifferent = all !== undefined && differsAt(all, 1);
+  const bucket =
+    (all && bucketOfKey(all, transfer?.key)) ??
+    (isDifferent ? whole?.listed[0]?.bucket : (scene?.repaired?.[0] ?? (all && bucketOfKey(all, key))));
+
+  // A round that is still descending has not found the bucket.
+  const isReached = round === undefined || round.bucketsListed.includes(bucket ?? -1) || overtakenBy !== undefined;
+  const found = isReached && bucket !== undefined ? foundKey(whole, bucket, transfer) : undefined;
 
   const hasRepaired = ({ range, repairedHere, repairedThere }: MerkleRoundView) =>
     isMatch && range === comparison?.range && repairedHere + repairedThere > 0;
@@ -125,9 +158,36 @@ export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: Ins
     bucket,
     repair,
     isStored,
-    transfer,
+    overtakenBy: transfer && overtakenBy,
+    found,
+    markedKey: round === undefined ? key : found?.key,
     lastRound,
   };
+}
+
+function foundKey(comparison: MerkleComparison | undefined, bucket: number, transfer: KeyRepair | undefined) {
+  const keys = comparison?.listed.find((each) => each.bucket === bucket)?.keys ?? [];
+  const row = keys.find(({ key, differs }) => (transfer === undefined ? differs : key === transfer.key));
+  const key = transfer?.key ?? row?.key;
+  const records = row?.versions && new Map(comparison?.pair.map((node, side) => [node, row.versions?.[side]]));
+  return key === undefined ? undefined : { key, bucket, records, transfer };
+}
+
+/** Returns whether the round has delivered the value, or what else has. */
+function deliveryOf(view: ClusterView, round: MerkleRoundView | undefined, repair: KeyRepair | undefined) {
+  const holder = repair && view.versions.get(repair.key)?.holders.get(repair.to);
+  if (round === undefined || repair === undefined || holder === undefined || holder.since <= round.startedAt)
+    return { isStored: false, overtakenBy: undefined };
+
+  const hasRepaired = round.outcome === 'running' || round.repairedHere + round.repairedThere > 0;
+  if (holder.cause === 'anti-entropy' && hasRepaired) return { isStored: true, overtakenBy: undefined };
+
+  const causes: Partial<Record<typeof holder.cause, string>> = {
+    'hint-delivery': repair.hintHolder === undefined ? 'A hint' : `${repair.hintHolder}’s hint`,
+    'read-repair': 'Read repair',
+    'anti-entropy': 'Another round',
+  };
+  return { isStored: false, overtakenBy: `${causes[holder.cause] ?? 'A write'} reached ${repair.to} first.` };
 }
 
 /** With `predicts`, the headline of a difference also says what a round would exchange. */
@@ -149,7 +209,11 @@ function repairIn(round: MerkleRoundView, moment: Moment, difference: MerkleComp
     caption?.subject?.view === 'merkle' && caption.subject.round === round.round ? caption.subject : undefined;
   const listed = difference?.listed[0];
   const found = round.differing.find(({ key }) => key === moment.selection.key) ?? round.differing[0];
-  const key = narrated?.key ?? (listed && round.bucketsListed.includes(listed.bucket) ? listed.keys[0] : found)?.key;
+  const shown = listed?.keys.find(({ differs }) => differs);
+  const isListed = listed !== undefined && round.bucketsListed.includes(listed.bucket);
+  // A round that ends without a differing key is still about the one that it set out for.
+  const missed = round.outcome === 'exchanged' ? shown : undefined;
+  const key = narrated?.key ?? ((isListed ? shown : found) ?? missed)?.key;
   if (key === undefined || round.startedAt < trace.beginsAt) return undefined;
 
   const id = `${round.round} ${round.startedAt} ${key}`;

@@ -1,18 +1,17 @@
-// The Merkle view's picture: the tree, the bucket that it leads to, and what the search costs.
+// The Merkle view's picture: the tree, its buckets, the key that it leads to, and what the search costs.
 
-import { countOf } from '#base/text/count-of.ts';
-import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
-import { comparisonHeadline } from '#simulator/trace/headlines/merkle-headline.ts';
+import type { ReactNode } from 'react';
 import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
-import { bytesText, clockText } from '../../format/numbers';
 import { isLoaded } from '../../selectors/running-load';
-import { inBox, Picture, useFitted } from '../picture/picture';
-import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
+import { inBox, Lines, Picture, useFitted } from '../picture/picture';
+import { bottomOf } from '../picture/picture-layout';
+import { DifferingKeys } from './differing-keys';
+import { KeyPanel, panelHeight } from './key-panel';
 import { layOutMerkle } from './merkle-layout';
-import { hashCountText } from './merkle-text';
-import { MerkleTree, Sign } from './merkle-tree';
+import { MerkleTree } from './merkle-tree';
+import { PredictedCost, RoundCost } from './round-cost';
 import type { ShownTree } from './shown-tree';
 import type { ShownMerkle } from './use-merkle';
 
@@ -23,37 +22,44 @@ interface MerklePictureProps {
   readonly opened: number | undefined;
   /** The round whose cost is shown, or `predicted` for one that would start now. */
   readonly cost: MerkleRoundView | 'predicted' | undefined;
+  readonly listsDifferences: boolean;
+  /** Has the place of the key's panel until the tree has found a key. */
+  readonly guide: ReactNode;
   readonly room: Size;
   readonly onOpen: (bucket: number) => void;
+  readonly onSelectKey: ((key: string) => void) | undefined;
 }
 
-/** In px. */
-const LEGEND_HEIGHT = 22;
-/** In a lower room, the tree needs the legend's height. */
-const MIN_LEGEND_ROOM = 200;
+/** In a picture's units. */
+const PANEL_GAP = 10;
+const COST_HEIGHT = 74;
+/** In a lower room, the tree takes all of it, and the view scrolls to the panels. */
+const MIN_TREE_HEIGHT = 190;
 
-export function MerklePicture({ shown, tree, opened, cost, room, onOpen }: MerklePictureProps) {
+export function MerklePicture(props: MerklePictureProps) {
+  const { shown, tree, opened, cost, listsDifferences, guide, room, onOpen, onSelectKey } = props;
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { round, comparison, transfer, progress } = shown;
+  const { round, comparison, progress, overtakenBy, markedKey } = shown;
+  const { scene, outline, hasHashes, hasKeys, hasClocks } = tree;
   const focus = opened ?? shown.bucket;
-  const { scene, hasHashes: hasDetails } = tree;
+  const found = hasKeys ? shown.found : undefined;
+  const hasPanel = found !== undefined || Boolean(guide) || (hasKeys && round !== undefined);
 
-  // A round that is still descending has not found the bucket. The room for its keys stays free.
-  const isFound = round === undefined || (focus !== undefined && round.bucketsListed.includes(focus));
-  const hasKeys = tree.hasKeys && (focus !== undefined || round !== undefined);
-  const request = {
-    scene,
-    outline: shown.outline && { ...scene, hashes: shown.outline.hashes, counts: shown.outline.counts },
-    focus,
-    isOpened: (opened ?? scene.repaired?.[0]) !== undefined,
-    hasHashes: hasDetails,
-    keysHeight: hasKeys ? BUCKET_HEIGHT[hasDetails ? 'detailed' : 'plain'] : 0,
-    costHeight: cost === undefined ? 0 : COST_HEIGHT,
-  };
-  const hasLegend = hasDetails && room.height >= MIN_LEGEND_ROOM + request.keysHeight;
-  const free = { ...room, height: room.height - (hasLegend ? LEGEND_HEIGHT * (room.width < 600 ? 2 : 1) : 0) };
-  const fitted = useFitted(free, (within) => layOutMerkle(request, within), room, 'shrinks');
-  const { layout } = fitted;
+  const fitted = useFitted(
+    room,
+    ({ width, height }) => {
+      const panel = hasPanel ? PANEL_GAP + panelHeight(width) : 0;
+      const below = panel + (cost === undefined ? 0 : COST_HEIGHT);
+      const free = height - below >= MIN_TREE_HEIGHT ? height - below : Math.min(height, 1.25 * MIN_TREE_HEIGHT);
+      const drawing = layOutMerkle({ scene: outline, focus, hasHashes, hasKeys }, { width, height: free });
+      return { ...drawing, drawing, panel, height: drawing.height + below };
+    },
+    room,
+    'shrinks',
+  );
+  const { drawing, panel, width } = fitted.layout;
+  const panelBox = { x: 0, y: drawing.height + PANEL_GAP, width, height: panel - PANEL_GAP };
+  const card = found && drawing.cards.find(({ node }) => node.id === 2 ** scene.depth + found.bucket)?.box;
 
   const costs = cost === 'predicted' ? <PredictedCost comparison={comparison} /> : cost && <RoundCost round={cost} />;
   if (!tree.hasTree) return <div className="my-auto text-base @2xl:text-2xl">{costs}</div>;
@@ -61,100 +67,29 @@ export function MerklePicture({ shown, tree, opened, cost, room, onOpen }: Merkl
   return (
     <>
       <Picture fitted={fitted} isStill={isBusy}>
-        <div>
-          <MerkleTree {...{ scene, focus, onOpen }} layout={isFound ? layout : { ...layout, stem: [] }} />
-        </div>
-        {hasKeys && isFound && focus !== undefined && (
-          <BucketPanel
-            {...{ comparison, progress, hasDetails }}
-            transfer={opened === undefined ? transfer : undefined}
-            hasCount={!scene.onlyTotals}
-            pair={scene.pair}
-            bucket={focus}
-            width={layout.keys.width}
-            style={inBox(layout.keys)}
-          />
+        {card && (
+          <Lines size={fitted.layout}>
+            <path
+              d={`M${card.x + card.width / 2} ${bottomOf(card)}V${panelBox.y}`}
+              stroke="var(--line-strong)"
+              strokeWidth={3.5}
+            />
+          </Lines>
         )}
-        <div style={inBox(layout.cost)} className="flex flex-col justify-end text-xs empty:hidden">
+        <MerkleTree {...{ scene, focus, markedKey, hasHashes, onOpen, onSelectKey }} layout={drawing} />
+        {found !== undefined ? (
+          <KeyPanel {...{ found, progress, overtakenBy, hasClocks, width }} pair={scene.pair} style={inBox(panelBox)} />
+        ) : (
+          guide && <div style={inBox(panelBox)}>{guide}</div>
+        )}
+        <div
+          style={inBox({ x: 0, y: drawing.height + panel, width, height: COST_HEIGHT })}
+          className="flex flex-col justify-end text-xs empty:hidden"
+        >
           {costs}
         </div>
       </Picture>
-      {hasLegend && (
-        <p aria-hidden className="flex flex-wrap justify-center gap-x-4 pt-1 text-xs text-ink-2 @2xl:text-sm">
-          <span className="flex items-center gap-1 text-ok">
-            <Sign state="matches" /> all keys below match: skipped
-          </span>
-          <span className="flex items-center gap-1 text-warn">
-            <Sign state="differs" /> a key below differs: compare the children
-          </span>
-        </p>
-      )}
-      {hasDetails && hasKeys && isFound && !scene.onlyTotals && comparison !== undefined && (
-        <DifferingKeys comparison={comparison} />
-      )}
+      {listsDifferences && found !== undefined && comparison !== undefined && <DifferingKeys comparison={comparison} />}
     </>
-  );
-}
-
-const COST_HEIGHT = 104;
-
-/** Shows what a round has exchanged. Its bytes are known once it has ended. */
-function RoundCost({ round }: { readonly round: MerkleRoundView }) {
-  const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
-  const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
-  const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countOf(keysDiffering, 'key')}`;
-  if (sentBytes === 0) return <CostBars title="Exchanged so far" own={[0, sent]} full={[0, 'every key']} />;
-  return (
-    <CostBars
-      title={`Cost of the round at ${clockText(round.startedAt)}`}
-      own={[sentBytes, `${sent}: ${bytesText(sentBytes)}`]}
-      full={[fullCopyBytes, bytesText(fullCopyBytes)]}
-    />
-  );
-}
-
-/** Shows what a round would cost if it started now. Lessons hide this, because they ask the student to work it out. */
-function PredictedCost({ comparison }: { readonly comparison: MerkleComparison | undefined }) {
-  const found = comparison && comparisonHeadline(comparison, true);
-  if (found?.kind !== 'differ' || found.search === undefined) return null;
-
-  const sent = `${hashCountText(found.search.hashes)}, ${countOf(found.differing, 'key')}`;
-  return (
-    <div data-optional="">
-      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countOf(found.keys, 'key')]} />
-    </div>
-  );
-}
-
-/** A bar always measures bytes, so that its scale never changes. It is empty while they are unknown. */
-type Amount = readonly [bytes: number, text: string];
-
-interface BarsProps {
-  readonly title: string;
-  readonly own: Amount;
-  readonly full: Amount;
-}
-
-function CostBars({ title, own, full }: BarsProps) {
-  const renderBar = (name: string, [bytes, text]: Amount, colour: string) => (
-    <div>
-      <p className="flex justify-between gap-2">
-        <span className="shrink-0 text-ink-2">{name}</span>
-        <b className="truncate" title={text}>
-          {text}
-        </b>
-      </p>
-      <div
-        className={`h-[0.9em] min-w-1 rounded-sm forced-color-adjust-none ${bytes === 0 ? '' : colour}`}
-        style={{ width: `${(100 * bytes) / Math.max(1, own[0], full[0])}%` }}
-      />
-    </div>
-  );
-  return (
-    <section data-part="cost" aria-label="Cost" className="space-y-[0.3em]">
-      <h3 className="font-semibold">{title}</h3>
-      {renderBar('Tree', own, 'bg-accent')}
-      {renderBar('Full copy', full, 'bg-line-strong')}
-    </section>
   );
 }

@@ -5,6 +5,8 @@ import type { MerkleComparison } from '#simulator/lab/inspection/queries.ts';
 import { pairByName } from '#simulator/trace/headlines/merkle-headline.ts';
 import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
 
+export type BucketKey = Omit<MerkleComparison['listed'][number]['keys'][number], 'versions'>;
+
 /** Tree nodes are numbered in heap order: the root is 1, and node i has children 2i and 2i+1. */
 export interface TreeScene {
   /** Names each node by its heap number, as a problem does, instead of by its buckets. */
@@ -17,6 +19,10 @@ export interface TreeScene {
   /** The nodes whose comparison is in flight. */
   readonly pending: ReadonlySet<number>;
   readonly counts: MerkleComparison['counts'];
+  /** The first keys of each occupied bucket, with their hashes in the order of `pair`. */
+  readonly keys?: ReadonlyMap<number, readonly BucketKey[]> | undefined;
+  /** Set while a round is shown. `listed` are the buckets whose key hashes it has compared. */
+  readonly round?: { readonly listed: readonly number[] };
   /** If set, captions give the number of keys but not how many of them differ. */
   readonly onlyTotals?: boolean;
   /** Whether a lesson hides the node. */
@@ -47,14 +53,6 @@ export function differsAt({ hashes }: Pick<TreeScene, 'hashes'>, id: number): bo
 export const isEmptyAt = ({ hashes }: TreeScene, id: number): boolean =>
   hashes.get(id)?.every((hash) => hash === '') === true;
 
-/** A deep tree with fewer keys than this is mostly empty. */
-const FEW_KEYS = 32;
-const SHALLOW_DEPTH = 3;
-
-/** Whether the tree has so few keys that its cost says nothing. */
-export const isSparse = ({ counts, depth, numbersBoxes }: TreeScene): boolean =>
-  counts !== undefined && depth > SHALLOW_DEPTH && !numbersBoxes && sumBucketsUnder(counts.keys, 1, depth) < FEW_KEYS;
-
 /** An `unvisited` node lies below a node whose hashes match, so anti-entropy never compares it. */
 export type NodeState = 'differs' | 'matches' | 'unvisited' | 'pending';
 
@@ -67,12 +65,16 @@ export function treeNodeState(scene: TreeScene, id: number): NodeState {
 /** Whether a round has yet to reach the node. */
 export const isAhead = ({ hashes, pending }: TreeScene, id: number): boolean => !hashes.has(id) && !pending.has(id);
 
-export const isAboveRepair = ({ repaired, depth }: TreeScene, id: number): boolean =>
-  repaired?.some((bucket) => (2 ** depth + bucket) >> (depth - levelOf(id)) === id) ?? false;
+export const isOnPathTo = ({ depth }: TreeScene, id: number, bucket: number | undefined): boolean =>
+  bucket !== undefined && (2 ** depth + bucket) >> (depth - levelOf(id)) === id;
 
-export function sceneOfComparison({ pair, hashes: [mine, theirs], counts }: MerkleComparison): TreeScene {
+export const isAboveRepair = (scene: TreeScene, id: number): boolean =>
+  scene.repaired?.some((bucket) => isOnPathTo(scene, id, bucket)) ?? false;
+
+export function sceneOfComparison({ pair, hashes: [mine, theirs], counts, listed }: MerkleComparison): TreeScene {
   const hashes = new Map(mine.slice(1).map((hash, i) => [i + 1, [hash, theirs[i + 1] ?? ''] as const]));
-  return { pair, depth: levelOf(mine.length - 1), hashes, pending: new Set(), counts };
+  const keys = new Map(listed.map((each) => [each.bucket, each.keys]));
+  return { pair, depth: levelOf(mine.length - 1), hashes, pending: new Set(), counts, keys };
 }
 
 /** Builds the tree from the hashes exchanged in a round. `counts` are the replicas' key counts at the round's start. */
@@ -86,17 +88,42 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
     next = level === depth ? [] : differing.flatMap((id) => [2 * id, 2 * id + 1]);
   }
   const pending = new Set(round.outcome === 'running' ? next : []);
-  return { pair: [round.node, round.peer], depth, hashes, pending, counts };
+  return { pair: [round.node, round.peer], depth, hashes, pending, counts, round: { listed: round.bucketsListed } };
 }
+
+/** Adds to a round's scene what only the whole trees show: the keys, and the hashes below those that it has skipped. */
+export function withSkipped(compared: TreeScene, whole: TreeScene): TreeScene {
+  const hashes = new Map(compared.hashes);
+  for (const [id, both] of whole.hashes) {
+    const isSkipped = hashes.has(id >> 1) && !differsAt({ hashes }, id >> 1);
+    if (isSkipped && both[0] === both[1]) hashes.set(id, both);
+  }
+  return { ...compared, hashes, keys: whole.keys };
+}
+
+/** Returns the node whose hashes a chain shows: the first, or the last that a round has compared. */
+export function shownInChain(scene: TreeScene, { id, last }: { readonly id: number; readonly last: number }): number {
+  if (scene.round === undefined) return id;
+
+  let shown = last;
+  while (shown > id && !(scene.hashes.has(shown) && differsAt(scene, shown >> 1))) shown >>= 1;
+  return shown;
+}
+
+export const bucketOfKey = ({ keys }: TreeScene, key: string | undefined): number | undefined =>
+  [...(keys ?? [])].find(([, rows]) => rows.some((row) => row.key === key))?.[0];
 
 /** Lists the two replicas by name, so that their rows do not swap when the other one starts a round. */
 export function inNameOrder(scene: TreeScene): TreeScene {
   const pair = pairByName(scene.pair);
   if (pair[0] === scene.pair[0]) return scene;
+
+  const swap = (row: BucketKey): BucketKey => ({ ...row, hashes: [row.hashes[1], row.hashes[0]] });
   return {
     ...scene,
     pair,
     hashes: new Map([...scene.hashes].map(([id, [mine, theirs]]) => [id, [theirs, mine]])),
+    keys: scene.keys && new Map([...scene.keys].map(([bucket, rows]) => [bucket, rows.map(swap)])),
   };
 }
 
@@ -109,7 +136,11 @@ export function bucketToSelect(scene: TreeScene, id: number): number {
   return bucketToSelect(scene, child ?? 2 * id);
 }
 
-const STATE_PARTS: Partial<Readonly<Record<NodeState, string>>> = { differs: 'differing', matches: 'skipped' };
+const STATE_PARTS: Partial<Readonly<Record<NodeState, string>>> = {
+  differs: 'differing',
+  matches: 'skipped',
+  unvisited: 'skipped',
+};
 
 /** The names by which a lesson hides or highlights a node, as its `data-part` attribute. */
 export const partsOfNode = (scene: TreeScene, id: number): string =>
@@ -117,6 +148,6 @@ export const partsOfNode = (scene: TreeScene, id: number): string =>
     .filter(Boolean)
     .join(' ');
 
-/** Leaves out the placed nodes or captions that a lesson hides. The others keep their places. */
+/** Leaves out the placed nodes that a lesson hides. The others keep their places. */
 export const withoutHidden = <Placed extends { readonly id: number }>(scene: TreeScene, placed: readonly Placed[]) =>
   placed.filter(({ id }) => scene.isHidden?.(id) !== true);

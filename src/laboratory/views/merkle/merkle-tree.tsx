@@ -1,59 +1,57 @@
-// Paints a Merkle tree into a `Picture`. The tree is one tab stop: arrow keys move within it, and Enter opens a bucket.
+// Paints a Merkle tree and its buckets into a `Picture`. The tree is one tab stop: arrow keys move within it, and Enter
+// opens a bucket.
 
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { truncateMiddle } from '#base/text/truncate.ts';
+import { frameClock } from '../../browser/frame-clock';
 import { inBox, Lines } from '../picture/picture';
-import { pathThrough } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import type { MerkleLayout, NodeShape, PlacedNode } from './merkle-layout';
+import { BucketCard } from './bucket-card';
+import { chainOf } from './drawn-tree';
+import type { MerkleLayout, PlacedNode } from './merkle-layout';
 import {
+  bucketOfKey,
   bucketToSelect,
   isAhead,
+  isOnPathTo,
   levelOf,
-  type NodeState,
   partsOfNode,
+  shownInChain,
   type TreeScene,
   treeNodeState,
   withoutHidden,
 } from './merkle-scene';
 import { describeTree, describeTreeNode, isSingleTree, shortHashes } from './merkle-text';
+import { LOOKS, Sign } from './sign';
 import { TreeBranches } from './tree-branches';
 
-/** The signs are paths, because the bundled fonts lack ≠. */
-const EQUALS = 'M-4 -2h8M-4 2h8';
-const QUESTION = 'M-2.6 -2.6a2.6 2.6 0 1 1 3.8 2.3Q0 .4 0 1.8M0 4.9v.1';
-export const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string }>> = {
-  differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11` },
-  matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS },
-  unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS },
-  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: QUESTION },
-};
-
-const FADE = 'duration-500 motion-safe:transition-[opacity,background-color,border-color,fill,stroke,scale]';
-
-const PATH_WIDTH = 4;
-
-export function Sign({ state }: { readonly state: NodeState }) {
-  return (
-    <svg aria-hidden="true" viewBox="-6 -6 12 12" className="size-[1.05em] shrink-0 overflow-visible">
-      <path d={LOOKS[state].sign} fill="none" stroke="currentColor" strokeWidth="1.7" strokeLinecap="round" />
-    </svg>
-  );
-}
+const FADE = 'duration-500 motion-safe:transition-[background-color,border-color]';
 
 interface MerkleTreeProps {
   readonly scene: TreeScene;
   readonly layout: MerkleLayout;
   readonly focus?: number | undefined;
+  /** The key that stands out, together with the path from its bucket to the root. */
+  readonly markedKey?: string | undefined;
+  readonly hasHashes?: boolean;
+  /** Takes the place of the root hashes. */
+  readonly status?: string;
+  /** Without it, the tree is only a picture. */
   readonly onOpen?: (bucket: number) => void;
+  readonly onSelectKey?: ((key: string) => void) | undefined;
 }
 
-export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
+export function MerkleTree(props: MerkleTreeProps) {
+  const { scene, layout, focus, markedKey, hasHashes = true, status, onOpen, onSelectKey } = props;
   const nodes = withoutHidden(scene, layout.nodes);
-  const captions = withoutHidden(scene, layout.captions);
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
-  const stemColour = LOOKS[treeNodeState(scene, 2 ** scene.depth + (focus ?? 0))].colour;
+
+  // A round must find the key's bucket by itself.
+  const keyBucket = scene.round === undefined ? bucketOfKey(scene, markedKey) : undefined;
+  const path = nodes.filter(({ id }) => isOnPathTo(scene, id, keyBucket)).toReversed();
+  const written = scene.keys?.get(keyBucket ?? -1)?.find(({ key }) => key === markedKey);
+  const drawing = useLightUp(written?.hashes.join());
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (current === undefined) return;
@@ -73,93 +71,115 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
   };
 
   return (
-    <div data-part="tree" style={inBox({ x: 0, y: 0, width: layout.width, height: layout.keys.y })}>
-      <Lines size={{ width: layout.width, height: layout.keys.y }}>
-        <TreeBranches scene={scene} layout={layout} pathWidth={PATH_WIDTH} />
-        {layout.stem.length > 0 && <path d={pathThrough(layout.stem)} stroke={stemColour} strokeWidth={PATH_WIDTH} />}
+    <div ref={drawing} data-part="tree" style={inBox({ x: 0, y: 0, width: layout.width, height: layout.height })}>
+      <Lines size={layout}>
+        <TreeBranches {...{ scene, layout, keyBucket }} />
       </Lines>
-      {captions.map(({ id, box, text }) => (
-        <p
-          key={id}
-          aria-hidden
-          style={{ ...inBox(box), color: LOOKS[treeNodeState(scene, id)].colour }}
-          className="text-center text-xs font-semibold"
-        >
-          {text}
-        </p>
-      ))}
       <div role="tree" aria-label={describeTree(scene)} onKeyDown={onKeyDown}>
         {nodes.map((node) => {
-          const { id, box, isExpanded } = node;
-          const state = treeNodeState(scene, id);
-          const { colour, soft } = LOOKS[state];
+          const { id, box, shape, isExpanded } = node;
+          const state = treeNodeState(scene, shownInChain(scene, node));
+          const { colour, soft } = LOOKS[isAhead(scene, id) ? 'unvisited' : state];
           const isBucket = levelOf(id) === scene.depth;
-          const isSolid = layout.shape === 'sign' && (state === 'differs' || state === 'matches');
-          const label = describeTreeNode(scene, id);
+          const isSolid = (shape === 'sign' || shape === 'dot') && (state === 'differs' || state === 'matches');
+          const isFaint = state === 'unvisited' || isAhead(scene, id);
+          const border = path.includes(node) ? 'var(--accent)' : 'var(--line-strong)';
+          const label = describeTreeNode(scene, node);
+          const isTall = shape === 'stack' || (shape === 'named' && id !== node.last);
           return (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keys
             <div
               key={id}
               role="treeitem"
               aria-label={label}
-              title={label}
+              title={status ?? label}
               aria-level={levelOf(id) + 1}
               aria-expanded={isBucket ? undefined : isExpanded}
               aria-selected={isBucket && id - 2 ** scene.depth === focus}
-              tabIndex={node === current ? 0 : -1}
-              {...moving(`hash ${id}`, { from: `hash ${id >> 1}` })}
+              tabIndex={onOpen && (node === current ? 0 : -1)}
+              {...moving(`hash ${id}`, { from: `hash ${node.parent?.id}` })}
               data-hash={id}
               data-state={state}
               data-part={partsOfNode(scene, id)}
-              style={{ ...inBox(box), borderColor: colour, background: isSolid ? colour : soft }}
-              className={`flex cursor-pointer items-center justify-center gap-1 border-[0.09em] ${layout.shape === 'stack' ? 'rounded-lg' : 'rounded-full'} ${isSolid ? 'text-panel' : ''} ${state === 'pending' ? 'border-dashed' : ''} ${isAhead(scene, id) ? 'opacity-35' : ''} ${FADE} ${id === 1 && layout.shape !== 'stack' ? 'font-semibold' : 'text-xs'}`}
+              data-lit={path.includes(node) ? path.indexOf(node) + 1 : undefined}
+              style={{ ...inBox(box), borderColor: isFaint ? border : colour, background: isSolid ? colour : soft }}
+              className={`flex items-center justify-center gap-x-1 border-[0.09em] ${onOpen ? 'cursor-pointer' : ''} ${isTall ? 'flex-col rounded-[0.7em]' : 'rounded-full'} ${isSolid ? 'text-panel' : ''} ${isFaint ? 'text-ink-2' : ''} ${state === 'pending' ? 'border-dashed' : ''} ${shape === 'named' ? 'text-sm' : 'text-xs'} ${FADE}`}
               onFocus={() => setVisited(id)}
               onClick={() => onOpen?.(bucketToSelect(scene, id))}
             >
-              <Hashes {...{ scene, id, state }} shape={layout.shape} />
+              {status ?? (shape !== 'dot' && <Hashes {...{ scene, node, hasHashes }} />)}
+              {shape !== 'dot' && id !== node.last && <Levels {...{ scene, node, isTall }} />}
             </div>
           );
         })}
       </div>
+      {layout.cards
+        .filter(({ node }) => nodes.includes(node))
+        .map((card) => (
+          <BucketCard key={card.node.id} {...{ scene, layout, card, markedKey, hasHashes, onSelectKey }} />
+        ))}
     </div>
   );
 }
 
-interface HashesProps {
-  readonly scene: TreeScene;
-  readonly id: number;
-  readonly state: NodeState;
-  readonly shape: NodeShape;
+const LIGHT = { stepMs: 320, durationMs: 1100, glow: '0 0 0 0.2em var(--accent), 0 0 0.9em 0.25em var(--accent)' };
+
+/** Lights up the elements with `data-lit` in that order, whenever the key's hashes change. */
+function useLightUp(hashes: string | undefined) {
+  const drawing = useRef<HTMLDivElement>(null);
+
+  useEffect(() => {
+    const isStill = frameClock.reducedMotion.matches || drawing.current?.closest('[data-still]');
+    if (hashes === undefined || isStill) return;
+
+    const animations = [...(drawing.current?.querySelectorAll<HTMLElement>('[data-lit]') ?? [])].map((element) =>
+      element.animate(
+        { boxShadow: ['none', LIGHT.glow, 'none'], offset: [0, 0.25, 1] },
+        { delay: LIGHT.stepMs * Number(element.dataset.lit), duration: LIGHT.durationMs },
+      ),
+    );
+    return () => {
+      for (const animation of animations) animation.cancel();
+    };
+  }, [hashes]);
+
+  return drawing;
 }
 
-function Hashes({ scene, id, state, shape }: HashesProps) {
+interface NodeProps {
+  readonly scene: TreeScene;
+  readonly node: PlacedNode;
+}
+
+function Hashes({ scene, node, hasHashes }: NodeProps & { readonly hasHashes: boolean }) {
+  const { shape } = node;
+  const id = shownInChain(scene, node);
   const known = scene.hashes.get(id);
   const hashes = known === undefined ? ['····', '····'] : shortHashes(known);
   const number = scene.numbersBoxes && <b data-box="">{id}</b>;
-  const sign = <Sign state={state} />;
-  if (shape === 'sign' && id > 1) return number || (!isAhead(scene, id) && sign);
+  const sign = <Sign state={treeNodeState(scene, id)} />;
+  if (shape === 'sign') return number || (!isAhead(scene, id) && sign);
 
   if (isSingleTree(scene))
     return (
-      <b translate="no" className="font-mono text-[1.286em]">
+      <b translate="no" className="font-mono text-[1.2em]">
         {known === undefined ? '?' : hashes[0]}
       </b>
     );
 
-  const [first, second] = scene.pair.map((node, side) => (
-    <span key={node} className="block">
-      {(shape === 'stack' || id === 1) && <b translate="no">{truncateMiddle(node, shape === 'stack' ? 3 : 5)} </b>}
+  const [first, second] = scene.pair.map((replica, side) => (
+    <span key={replica} className="block">
+      {shape !== 'line' && <b translate="no">{truncateMiddle(replica, shape === 'stack' ? 3 : 4)} </b>}
       <span translate="no" className="font-mono tracking-tighter">
-        {hashes[side]}
+        {hasHashes && hashes[side]}
       </span>
     </span>
   ));
   return (
-    <>
+    <span className={`flex items-center ${shape === 'named' ? 'gap-1.5' : 'gap-0.75'}`}>
       {number}
-      {id === 1 && shape !== 'stack' && scene.isBeforeRepair && <span className="truncate">before:</span>}
       {shape === 'stack' ? (
-        <span className="text-right">
+        <span className="text-right leading-[1.15]">
           {first}
           {second}
         </span>
@@ -168,6 +188,24 @@ function Hashes({ scene, id, state, shape }: HashesProps) {
       )}
       {sign}
       {shape !== 'stack' && second}
-    </>
+    </span>
+  );
+}
+
+/** Says how many levels a chain stands for. Each has a dot, which takes its colour when a round compares that level. */
+function Levels({ scene, node, isTall }: NodeProps & { readonly isTall: boolean }) {
+  const chain = chainOf(node);
+  if (!isTall) return <span className="font-semibold">×{chain.length}</span>;
+
+  return (
+    <span className="flex items-center gap-0.75 text-xs leading-none text-ink-2">
+      <span className="mr-0.5">{chain.length} levels</span>
+      {node.shape === 'named' &&
+        chain.map((id) => {
+          const state = treeNodeState(scene, id);
+          const background = state === 'differs' || state === 'matches' ? LOOKS[state].colour : undefined;
+          return <span key={id} style={{ background }} className="size-2.25 rounded-full border border-current" />;
+        })}
+    </span>
   );
 }

@@ -1,111 +1,85 @@
 // The Merkle view: compares two replicas of a range at the playhead, or shows a real anti-entropy round.
 
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { thrownMessage } from '#base/lab-error.ts';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { countOf } from '#base/text/count-of.ts';
-import type { MerkleSurvey } from '#simulator/lab/inspection/queries.ts';
+import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { merkleHeadlineText } from '#simulator/trace/headlines/merkle-headline.ts';
 import type { MerkleRoundView } from '#simulator/trace/views/views.ts';
-import { toast } from '../../browser/toast';
+import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
-import { useActions, useLab, useViewSelector } from '../../context/lab-context';
-import { useCanAct } from '../../context/page-context';
-import type { DiagramPart } from '../../guidance/parts';
+import { useActions, useLab, useQuietView, useViewSelector } from '../../context/lab-context';
+import { useCanAct, usePage } from '../../context/page-context';
+import { useNarration } from '../../context/use-narration';
+import { NO_PARTS } from '../../guidance/parts';
+import { playbackOf } from '../../playback/store';
 import { useShows } from '../../screen/use-screen';
+import { isFormField, selectKeyAndFillForm } from '../../state/clients';
+import { entryNode, plugOf } from '../../state/plugs';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { type MerkleChoice, NOW } from '../../state/view-choices';
-import { useNarratedChoice } from '../common/use-subject';
+import { NOW } from '../../state/view-choices';
+import { useNarratedChoice, useSubject } from '../common/use-subject';
 import { useDetail, ViewFrame } from '../common/view-frame';
-import { ADDED_KEYS, addKeys, makeReplicasDiffer, nextStep, replayRound, watchRepair } from './merkle-actions';
+import { ADDED_KEYS, addKeys, replicaToMiss } from './merkle-actions';
 import { MerkleControls } from './merkle-controls';
 import { headlineOf } from './merkle-model';
 import { MerklePicture } from './merkle-picture';
-import { differsAt, isSparse } from './merkle-scene';
-import { otherPairsText, rangeReplicasText, repairsText, roundDetail, whyRoundCannotRun } from './merkle-text';
+import { differsAt } from './merkle-scene';
+import { otherPairsText, rangeText, roundDetail, sentText, whyRoundCannotRun } from './merkle-text';
+import { RepairButtons } from './repair-buttons';
+import { DescentLegend, RepairGuide } from './repair-guide';
 import { shownTreeOf } from './shown-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
-const MAKE_DIFFERENCE = 'Make two replicas differ';
-const DETAILS: readonly DiagramPart[] = ['hash'];
+/** A tree with fewer keys says little about what it saves. */
+const FEW_KEYS = 32;
 
 export function MerkleView() {
-  const lab = useLab();
-  const actions = useActions();
-  const selectedKey = useUiStore((ui) => ui.selectedKey);
-
-  // The choice is reset when the user selects another key or cluster.
-  const [chosen, choose] = useNarratedChoice(
-    'merkle',
-    useMemo(() => [lab, selectedKey], [lab, selectedKey]),
-  );
-  const choice = chosen ?? {};
-  // When the user returns to the live view, stop showing the chosen round.
-  const live = useViewSelector((view) => view.live);
-  const leaveRound = useEffectEvent(() => (choice.round ?? NOW) === NOW || choose({}));
-  useEffect(() => void (live && leaveRound()), [live]);
-
-  const shown = useMerkle(chosen);
-  const { round, lastRound, survey, comparison, pending, problem } = shown;
-  const { mode, omitted } = useDetail(DETAILS);
+  const { key } = useSubject();
+  const { mode, omitted } = useDetail(NO_PARTS);
   const hasControls = useShows('view-controls');
-  const canAddKeys = useShows('view-actions');
-  const isBeforeRepair = round !== undefined && shown.progress === 'stored';
+  const isLaboratory = useShows('view-actions') && hasControls;
+  const hasActions = !usePage().watching && isLaboratory;
+  const [chosen, choose] = useMerkleChoice(key);
+  const choice = chosen ?? {};
+
+  const target = useTarget(key);
+  const shown = useMerkle(chosen, { followsKey: isLaboratory, replica: isLaboratory ? target?.node : undefined });
+  const { round, lastRound, survey, comparison, outline, pending } = shown;
   const tree = useMemo(() => {
     if (shown.scene === undefined) return undefined;
 
-    const { scene, ...parts } = shownTreeOf(shown.scene, omitted);
+    const { scene, ...parts } = shownTreeOf(shown.scene, omitted, outline);
     // A round learns how many keys differ only when it reaches their buckets.
     const onlyTotals = scene.onlyTotals || round?.bucketsListed.length === 0;
-    return { ...parts, scene: { ...scene, onlyTotals, isBeforeRepair } };
-  }, [shown.scene, omitted, round, isBeforeRepair]);
+    return {
+      ...parts,
+      scene: { ...scene, onlyTotals, isBeforeRepair: round !== undefined && shown.progress === 'stored' },
+    };
+  }, [shown.scene, shown.progress, outline, omitted, round]);
   const detail = useDetailText(shown, mode !== 'brief');
-  const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
-
-  if (tree === undefined) {
-    const isEmpty = survey !== undefined;
-    const action =
-      lab.config.n === 1
-        ? { label: 'Create a cluster with replicas…', run: () => openDialog('new-cluster') }
-        : { label: MAKE_DIFFERENCE, run: () => run(() => makeReplicasDiffer(lab, actions)) };
-    const emptyText =
-      lab.config.n === 1
-        ? 'With N = 1 there are no replicas to compare'
-        : survey?.problems.length
-          ? 'The replicas that could be read hold no keys'
-          : 'No replica holds a key yet';
-    const headline = isEmpty ? emptyText : pending ? 'Reading the replicas…' : 'The replicas cannot be compared';
-    const about = 'Replicas compare trees of hashes to find the keys that differ without sending all their data.';
-    return (
-      <ViewFrame
-        name="merkle"
-        headline={headline}
-        detail={problem ?? survey?.problems[0] ?? about}
-        isLoading={pending && !isEmpty}
-        action={isEmpty && !isBusy ? action : undefined}
-      >
-        <div aria-busy={pending} className="text-xs">
-          {problem !== undefined && controls}
-        </div>
-      </ViewFrame>
-    );
-  }
+  if (tree === undefined) return <EmptyView shown={shown} controls={controls} />;
 
   const { scene } = tree;
+  const differs = differsAt(scene, 1);
   const openBucket = (bucket: number): void =>
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
     );
-  const runAction = (task: () => Promise<void>): void => {
-    // A pair that the user chose stays until the round that repairs it begins.
-    choose(differsAt(scene, 1) && choice.pair && comparison ? { range: comparison.range, pair: choice.pair } : {});
-    run(task);
+  const selectKey = (selected: string): void => {
+    choose({});
+    selectKeyAndFillForm(selected);
   };
+  // A pair that the user chose stays until the round that repairs it begins.
+  const followAction = (): void =>
+    choose(differs && choice.pair && comparison ? { range: comparison.range, pair: choice.pair } : {});
 
-  // Lessons ask the student to work out what a round would cost. With few keys, the cost says nothing about trees.
-  const hasCost = tree.hasCost && (!isSparse(scene) || !hasControls || !canAddKeys);
-  const predicts = hasCost && hasControls && differsAt(scene, 1);
+  // Lessons ask the student to work out what a round would cost.
+  const hasCost = tree.hasCost && (mode !== 'brief' || !isLaboratory);
+  const predicts = hasCost && hasControls && differs;
   const headline = tree.hasHeadline ? headlineOf(shown, predicts) : undefined;
+  const other = round === undefined && !differs && shown.moving === undefined ? survey?.differing[0] : undefined;
+  const guide = hasActions && !differs && target && key && <RepairGuide target={target} keyName={key} />;
 
   return (
     <ViewFrame
@@ -113,14 +87,26 @@ export function MerkleView() {
       headline={headline && merkleHeadlineText(headline)}
       detail={detail}
       controls={
-        round === undefined && survey !== undefined && hasControls ? (
-          <MainActions {...{ survey, isBusy }} offersKeys={isSparse(scene)} run={runAction} onChoose={choose} />
+        hasControls ? (
+          <>
+            {other !== undefined && (
+              <Button onClick={() => choose({ round: NOW, ...other })}>
+                {other.range === comparison?.range
+                  ? `Show ${other.pair.join(' and ')}, which differ`
+                  : 'Show a range that differs'}
+              </Button>
+            )}
+            {hasActions && <RepairButtons {...{ shown, target }} pair={scene.pair} onAct={followAction} />}
+          </>
         ) : undefined
       }
-      details="hashes, clocks and other keys"
+      details="bytes sent, differing keys"
       footer={
         <>
-          {lastRound?.endedAt !== undefined && <ReplayButton round={lastRound} onChoose={choose} />}
+          {lastRound?.endedAt !== undefined && <ReplayButton round={lastRound} />}
+          {hasActions && comparison !== undefined && comparison.keys < FEW_KEYS && round === undefined && (
+            <AddKeysButton range={comparison.range} />
+          )}
           {controls}
         </>
       }
@@ -131,7 +117,10 @@ export function MerkleView() {
             {...{ shown, tree, room }}
             opened={choice.bucket}
             cost={hasCost ? (lastRound ?? (predicts ? 'predicted' : undefined)) : undefined}
+            listsDifferences={mode !== 'brief' && !scene.onlyTotals}
+            guide={round !== undefined && mode !== 'main-diagram' ? <DescentLegend /> : guide}
             onOpen={openBucket}
+            onSelectKey={isLaboratory ? selectKey : undefined}
           />
         </div>
       )}
@@ -139,34 +128,81 @@ export function MerkleView() {
   );
 }
 
-/** Returns a function that runs a task and shows its error as a toast. `isBusy` is true while the task runs. */
-function useTaskRunner(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
-  const lab = useLab();
-  const [isBusy, setBusy] = useState(false);
-  const run = (task: () => Promise<void>): void => {
-    setBusy(true);
-    task()
-      .catch((thrown: unknown) => lab.status().phase !== 'closed' && toast.error(thrownMessage(thrown)))
-      .finally(() => setBusy(false));
-  };
-  return [isBusy, run];
+/** A chosen range lasts until the user types another key. A move through the story changes the key too, and keeps it. */
+function useMerkleChoice(key: string | undefined) {
+  const [chosen, choose] = useNarratedChoice('merkle', useLab());
+
+  const leaveRange = useEffectEvent(() => chosen !== undefined && isFormField(document.activeElement) && choose({}));
+  useEffect(() => void (key !== undefined && leaveRange()), [key]);
+
+  // When the user returns to the live view, stop showing the chosen round.
+  const live = useViewSelector((view) => view.live);
+  const leaveRound = useEffectEvent(() => (chosen?.round ?? NOW) === NOW || choose({}));
+  useEffect(() => void (live && leaveRound()), [live]);
+
+  return [chosen, choose] as const;
 }
 
-/** Without `hasDetails`, gives only a repair that is on display, and what keeps the replicas from being compared. */
+/** Returns the replica that is to miss the active client's next write of the key. */
+function useTarget(key: string | undefined) {
+  const lab = useLab();
+  const { view } = useQuietView();
+  const entry = useUiStore((ui) => key && entryNode(lab, plugOf(ui, ui.client, view), key));
+  return key
+    ? replicaToMiss(view, preferenceListOf(lab.config, key, view.ring.changes), entry || undefined)
+    : undefined;
+}
+
+function EmptyView({ shown, controls }: { readonly shown: ShownMerkle; readonly controls: ReactNode }) {
+  const { config } = useLab();
+  const actions = useActions();
+  const { survey, pending, problem } = shown;
+  const isEmpty = survey !== undefined;
+
+  let headline = pending ? 'Reading the replicas…' : 'The replicas cannot be compared';
+  let action: { readonly label: string; readonly run: () => void } | undefined;
+  if (isEmpty && config.n === 1) {
+    headline = 'With N = 1 there are no replicas to compare';
+    action = { label: 'Create a cluster with replicas…', run: () => openDialog('new-cluster') };
+  } else if (isEmpty && survey.problems.length > 0) headline = 'The replicas that could be read hold no keys';
+  else if (isEmpty) {
+    headline = 'No replica holds a key yet';
+    action = { label: 'Write sample keys', run: actions.loadSamples };
+  }
+
+  const about =
+    'Put a few keys, and their tree of hashes grows here. Replicas compare such trees to find what differs.';
+  return (
+    <ViewFrame
+      name="merkle"
+      {...{ headline, action }}
+      detail={problem ?? survey?.problems[0] ?? about}
+      isLoading={pending && !isEmpty}
+    >
+      <div aria-busy={pending} className="text-xs">
+        {problem !== undefined && controls}
+      </div>
+    </ViewFrame>
+  );
+}
+
+/** Without `hasDetails`, says how to read the tree, or what a repair has sent, or what keeps the replicas apart. */
 function useDetailText(shown: ShownMerkle, hasDetails: boolean): string {
-  const { round, survey, comparison, scene, transfer, problem } = shown;
+  const { round, moving, survey, comparison, scene, problem } = shown;
   const { config } = useLab();
   const hasControls = useShows('view-controls'); // the advice refers to the picker for the replica pair
-  const isExercise = !useShows('view-actions');
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
-  if (comparison === undefined || survey === undefined) return '';
+  if (comparison === undefined || survey === undefined || scene === undefined) return '';
+
+  const differs = differsAt(scene, 1);
+  let summary = rangeText(comparison.range, survey.ranges.length);
+  if (differs) summary = obstacle ?? 'A key that differs changes the hash of its bucket, and every hash above it.';
+  else if (moving?.range === comparison.range) summary = sentText(moving);
 
   return [
-    (hasDetails || isExercise) && `This is the tree of the range stored on ${rangeReplicasText(comparison.range)}.`,
-    transfer && repairsText(transfer.round),
-    obstacle,
-    !config.antiEntropy && 'Anti-entropy is off in this cluster, so this is what a comparison would find.',
+    summary,
+    differs && !config.antiEntropy && 'Anti-entropy is off in this cluster, so no round starts by itself.',
     hasDetails && hasControls && otherPairsText(survey, comparison),
     comparison.counts === undefined && 'The range is too large to list its keys.',
     survey.problems[0],
@@ -175,69 +211,38 @@ function useDetailText(shown: ShownMerkle, hasDetails: boolean): string {
     .join(' ');
 }
 
-interface ReplayButtonProps {
-  readonly round: MerkleRoundView;
-  readonly onChoose: (choice: MerkleChoice) => void;
-}
-
-function ReplayButton({ round, onChoose }: ReplayButtonProps) {
+/** Goes back to the round's first caption, from which Next and Play descend the tree again. */
+function ReplayButton({ round }: { readonly round: MerkleRoundView }) {
   const lab = useLab();
   const actions = useActions();
+  const first = useNarration(({ beats }) =>
+    beats.find(({ subject }) => subject?.view === 'merkle' && subject.round === round.round),
+  );
+  if (first === undefined) return null;
+
   const replay = (): void => {
-    onChoose({ round: round.round });
-    replayRound(lab, actions, round);
+    playbackOf(lab).dispatch({ kind: 'Pause' });
+    actions.goToBeat(first);
   };
   return (
-    <Button size="small" disabled={round.startedAt < lab.trace.beginsAt} onClick={replay}>
+    <Button size="small" onClick={replay}>
       Replay the round
     </Button>
   );
 }
 
-interface MainActionsProps extends Pick<ReplayButtonProps, 'onChoose'> {
-  readonly survey: MerkleSurvey;
-  readonly offersKeys: boolean;
-  readonly isBusy: boolean;
-  readonly run: (task: () => Promise<void>) => void;
-}
-
-function MainActions({ survey, offersKeys, isBusy, run, onChoose }: MainActionsProps) {
+function AddKeysButton({ range }: { readonly range: string }) {
   const lab = useLab();
-  const actions = useActions();
-  const isDisabled = !useCanAct() || isBusy;
-  const hasActions = useShows('view-actions');
-  const { range = '', pair } = survey.comparison ?? {};
-  const isBlocked = useViewSelector(({ view }) => pair && whyRoundCannotRun(view, pair)) !== undefined;
-  const step = nextStep(survey);
-
+  const [isBusy, setBusy] = useState(false);
+  const add = (): void => {
+    setBusy(true);
+    addKeys(lab, range)
+      .catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown))
+      .finally(() => setBusy(false));
+  };
   return (
-    <>
-      {offersKeys && hasActions && !isBlocked && (
-        <Button disabled={isDisabled} onClick={() => run(() => addKeys(lab, range))}>
-          Add {countOf(ADDED_KEYS, 'key')}
-        </Button>
-      )}
-      {step.kind === 'make-difference' && hasActions && (
-        <Button disabled={isDisabled} onClick={() => run(() => makeReplicasDiffer(lab, actions, range))}>
-          {MAKE_DIFFERENCE}
-        </Button>
-      )}
-      {step.kind === 'show-pair' && (
-        <Button onClick={() => onChoose({ round: NOW, ...step.replicas })}>
-          {step.replicas.range === range
-            ? `Show ${step.replicas.pair.join(' and ')}, which differ`
-            : 'Show another range that differs'}
-        </Button>
-      )}
-      {step.kind === 'watch-repair' && lab.config.antiEntropy && (
-        <Button
-          look="primary"
-          disabled={isDisabled}
-          onClick={() => run(() => watchRepair(lab, actions, step.replicas))}
-        >
-          {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
-        </Button>
-      )}
-    </>
+    <Button size="small" disabled={!useCanAct() || isBusy} onClick={add}>
+      Add {countOf(ADDED_KEYS, 'key')}
+    </Button>
   );
 }

@@ -1,103 +1,84 @@
-// The lines of a Merkle tree. The whole tree is always there, faintly, and the paths to the differing buckets light up.
+// The lines of a Merkle tree. The paths to the differing buckets light up, and a folded subtree is drawn faintly.
 
 import { centreOf } from '../picture/geometry/label-placement';
 import type { Point } from '../picture/geometry/ring-geometry';
-import { pathThrough } from '../picture/picture-layout';
-import type { PlacedNode, TreeLayout } from './merkle-layout';
-import {
-  differsAt,
-  isAboveRepair,
-  isAhead,
-  levelOf,
-  type TreeScene,
-  treeNodeState,
-  withoutHidden,
-} from './merkle-scene';
+import { bottomOf, pathThrough } from '../picture/picture-layout';
+import type { MerkleLayout, PlacedNode } from './merkle-layout';
+import { isAboveRepair, isOnPathTo, levelOf, type TreeScene, treeNodeState, withoutHidden } from './merkle-scene';
 
 interface TreeBranchesProps {
   readonly scene: TreeScene;
-  readonly layout: TreeLayout;
-  /** The stroke width of a lit path. */
-  readonly pathWidth: number;
+  readonly layout: MerkleLayout;
+  /** The bucket of the key in question. Its path stands out unless a comparison colours it. */
+  readonly keyBucket: number | undefined;
 }
 
 const FAINT = 'var(--line-strong)';
-const FAINT_OPACITY = 0.65;
+const LIT_WIDTH = 3.5;
 /** Branches that would be closer than this are drawn as one. */
 const MIN_PITCH = 3.5;
 
-export function TreeBranches({ scene, layout, pathWidth }: TreeBranchesProps) {
+export function TreeBranches({ scene, layout, keyBucket }: TreeBranchesProps) {
   const nodes = withoutHidden(scene, layout.nodes);
-  const { levels } = layout;
   const folded = nodes.filter(({ id, isExpanded }) => !isExpanded && levelOf(id) < scene.depth);
 
-  return (
-    <g strokeWidth={pathWidth / 3}>
-      {folded.map((node) => {
-        const edges = edgesBelow(centreOf(node.box), node, levels.slice(levelOf(node.id) + 1));
-        const lit = withoutHidden(scene, edges).filter(({ id }) => differsAt(scene, id));
-        const dots = edges.map(({ to }) => `M${to.x} ${to.y}h0.01`).join('');
-        return (
-          <g key={node.id} stroke={FAINT}>
-            <path d={pathOf(edges)} strokeOpacity={FAINT_OPACITY} />
-            <path d={dots} strokeWidth={1.15 * pathWidth} />
-            {lit.length > 0 && <path d={pathOf(lit)} stroke="var(--warn)" strokeOpacity={FAINT_OPACITY} />}
-          </g>
-        );
-      })}
-      {nodes.map(({ id, box, parent }) => {
-        if (parent === undefined) return null;
+  const line = (key: string, id: number, points: readonly Point[], isInFlight = false) => {
+    const colour = isInFlight ? 'var(--accent)' : litColour(scene, id, keyBucket);
+    return (
+      <path
+        key={key}
+        d={pathThrough(points)}
+        stroke={colour ?? FAINT}
+        strokeWidth={colour && !isInFlight ? LIT_WIDTH : undefined}
+        strokeDasharray={isInFlight ? '2 5' : undefined}
+        className="duration-500 motion-safe:transition-[stroke]"
+      />
+    );
+  };
 
-        const colour = litColour(scene, id);
-        return (
-          <path
-            key={id}
-            d={pathThrough([centreOf(parent.box), centreOf(box)])}
-            stroke={colour ?? FAINT}
-            strokeOpacity={colour ? 1 : FAINT_OPACITY}
-            strokeWidth={colour && !scene.pending.has(id) ? pathWidth : undefined}
-            strokeDasharray={scene.pending.has(id) ? '2 5' : undefined}
-            className="duration-500 motion-safe:transition-[stroke]"
-          />
-        );
+  return (
+    <g strokeWidth={1.4}>
+      {folded.map((node) => {
+        const from = { x: centreOf(node.box).x, y: bottomOf(node.box) };
+        const d = fanBelow(from, node, scene.depth - levelOf(node.last), layout.base);
+        return <path key={node.id} d={d} stroke={FAINT} strokeOpacity={0.65} strokeWidth={1} />;
+      })}
+      {nodes.map(
+        ({ id, box, parent }) =>
+          parent && line(`to ${id}`, id, [centreOf(parent.box), centreOf(box)], scene.pending.has(id)),
+      )}
+      {layout.cards.map(({ node, box }) => {
+        const from = centreOf(node.box);
+        const isDrawn = levelOf(node.id) === scene.depth && nodes.includes(node);
+        return isDrawn && line(`below ${node.id}`, node.id, [from, { x: from.x, y: box.y }]);
       })}
     </g>
   );
 }
 
 /** The colour of the edge that leads to a node, unless it stays faint. */
-function litColour(scene: TreeScene, id: number): string | undefined {
-  if (isAhead(scene, id)) return undefined;
-  if (scene.pending.has(id)) return 'var(--accent)';
+function litColour(scene: TreeScene, id: number, keyBucket: number | undefined): string | undefined {
   if (treeNodeState(scene, id) === 'differs') return 'var(--warn)';
-  return isAboveRepair(scene, id) ? 'var(--ok)' : undefined;
+  if (isAboveRepair(scene, id)) return 'var(--ok)';
+  return isOnPathTo(scene, id, keyBucket) ? 'var(--accent)' : undefined;
 }
 
-/** The line to the tree node `id`. */
-interface Edge {
-  readonly id: number;
-  readonly from: Point;
-  readonly to: Point;
-}
+type Span = Pick<PlacedNode, 'left' | 'right'>;
 
-type Subtree = Pick<PlacedNode, 'id' | 'left' | 'right'>;
-
-const pathOf = (edges: readonly Edge[]): string => edges.map(({ from, to }) => pathThrough([from, to])).join('');
-
-/** The edges of a full binary tree, down through the y of each of `levels`. */
-function edgesBelow(from: Point, { id, left, right }: Subtree, levels: readonly number[]): readonly Edge[] {
-  const [y, ...lower] = levels;
-  if (y === undefined) return [];
+/** The path of a full binary tree of `levels` levels, from `from` down to `base`. */
+function fanBelow(from: Point, { left, right }: Span, levels: number, base: number): string {
+  if (levels === 0) return '';
 
   const middle = (left + right) / 2;
-  if (middle - left < MIN_PITCH) return [{ id, from, to: { x: middle, y: lower.at(-1) ?? y } }];
+  if (middle - left < MIN_PITCH) return pathThrough([from, { x: middle, y: base }]);
 
   const halves = [
-    { id: 2 * id, left, right: middle },
-    { id: 2 * id + 1, left: middle, right },
+    { left, right: middle },
+    { left: middle, right },
   ];
-  return halves.flatMap((half) => {
-    const to = { x: (half.left + half.right) / 2, y };
-    return [{ id: half.id, from, to }, ...edgesBelow(to, half, lower)];
+  const paths = halves.map((half) => {
+    const to = { x: (half.left + half.right) / 2, y: from.y + (base - from.y) / Math.min(levels, 3) };
+    return pathThrough([from, to]) + fanBelow(to, half, levels - 1, base);
   });
+  return paths.join('');
 }

@@ -6,7 +6,7 @@ import { useInspection } from '../../context/use-inspection';
 import type { MerkleChoice } from '../../state/view-choices';
 import { useChoice, useMoment } from '../common/use-subject';
 import { MOVE_MS, useSteps } from '../picture/picture-motion';
-import { type MerkleModel, merkleModel, merkleSubject } from './merkle-model';
+import { type MerkleModel, merkleModel, merkleSubject, type Preference } from './merkle-model';
 
 export interface ShownMerkle extends MerkleModel {
   /** How far the transfer has got. It is `travelling` for as long as the picture takes to move its value. */
@@ -18,10 +18,13 @@ export interface ShownMerkle extends MerkleModel {
 const NO_CHOICE: MerkleChoice = {};
 
 /** A change of `epoch` reads the replicas again at once. */
-export function useMerkle(choice = NO_CHOICE, epoch?: string): ShownMerkle {
+export function useMerkle(
+  choice = NO_CHOICE,
+  { epoch, ...preference }: Preference & { readonly epoch?: string } = {},
+): ShownMerkle {
   const moment = useMoment(useQuietView());
   const [difference, setDifference] = useChoice<MerkleComparison>(moment.selection.key);
-  const { round, query } = merkleSubject(moment, choice, difference);
+  const { round, query } = merkleSubject(moment, choice, difference, preference);
   const { result, pending, problem } = useInspection(query, round?.startedAt, round ? undefined : epoch);
 
   // While a new inspection is pending, keep showing the previous result, unless it belongs to another round.

@@ -83,7 +83,7 @@ export interface MerkleQuery {
   /** `node` and `key` break ties: a pair that includes `node`, and the range that holds `key`, are preferred. */
   readonly node?: NodeId | undefined;
   readonly key?: string | undefined;
-  /** A Merkle bucket whose keys are listed even if both replicas agree on them. */
+  /** The Merkle bucket to list first. */
   readonly bucket?: number | undefined;
 }
 
@@ -111,7 +111,10 @@ export interface MerkleComparison extends ReplicaPair {
   readonly keys: number;
   /** The number of keys and of differing keys in each bucket; undefined above MAX_INSPECTED_KEYS. */
   readonly counts: { readonly keys: readonly number[]; readonly differing: readonly number[] } | undefined;
-  /** The keys of the requested bucket and of the first few differing buckets. Differing keys come first. */
+  /**
+   * The first keys of every occupied bucket. The requested bucket comes first, and then those that differ. Within a
+   * bucket, so do the query's key and the keys that differ.
+   */
   readonly listed: readonly { readonly bucket: number; readonly keys: readonly ComparedKey[] }[];
 }
 
@@ -120,7 +123,7 @@ export interface ComparedKey {
   readonly differs: boolean;
   /** The key's hash in each replica's tree; `''` if the replica lacks the key. */
   readonly hashes: readonly [string, string];
-  /** Each replica's record of the key, if it has one. The whole field is undefined if a disk is unreadable. */
+  /** Each replica's record, if it has one. Set for the differing keys of the first few buckets, if the disks are readable. */
   readonly versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined] | undefined;
 }
 

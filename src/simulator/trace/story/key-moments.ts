@@ -41,6 +41,7 @@ const SILENT: Kinds = [
   'merkle-roots-differ',
   'merkle-keys-found',
   'merkle-repaired',
+  'merkle-overtaken',
   'merkle-abandoned',
   'log-replayed',
   'stream-started',

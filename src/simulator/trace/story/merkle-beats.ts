@@ -1,7 +1,8 @@
 // Beats for anti-entropy rounds. Many run at once, so the story follows one from its roots to its end, and counts the
-// others. The user's selection decides which.
+// others. A round that the user has requested is always followed. Otherwise their selection decides.
 import type { NodeId } from '#base/ids.ts';
 import { obstacleBetween } from '../facts/faults';
+import { onlyHintHolder } from '../facts/hint-holder';
 import { homeReplicasOf } from '../facts/home-replicas';
 import type { Beat, RoundSubject } from './beat';
 import type { BeatList, Draft } from './beat-list';
@@ -37,6 +38,8 @@ interface FollowedRound {
   lastAt: number;
   /** The number of hashes that differ on its latest level; 0 once its keys have had their beat. */
   differingHashes: number;
+  /** A hint that has updated one of the two replicas since the round began. */
+  hint?: { readonly holder: NodeId | undefined; readonly owner: NodeId };
 }
 
 /** Rounds that repair keys in close succession. */
@@ -57,6 +60,8 @@ export class MerkleBeats {
   private burst: Burst | undefined;
   private agreedAt = Number.NEGATIVE_INFINITY;
   private faultyAt = Number.NEGATIVE_INFINITY;
+  /** The nodes whose requested repair has found different roots. */
+  private readonly repairing = new Set<NodeId>();
 
   constructor(
     private readonly list: BeatList,
@@ -72,6 +77,8 @@ export class MerkleBeats {
       event.kind === 'NodeResumed' ||
       (event.kind === 'NodeStarted' && event.incarnation > 1);
     if (endsFault || ('round' in event && !this.facts.isHealthy)) this.faultyAt = event.at;
+    if (event.kind === 'VersionStored' && event.cause === 'hint-delivery') this.noteHint(event);
+    if (event.kind === 'OperationEnded' && event.action === 'repair') this.endRepair(event);
     if (!('round' in event)) return;
 
     const followed = this.followed?.subject.round === event.round ? this.followed : undefined;
@@ -93,6 +100,21 @@ export class MerkleBeats {
     return isFollowed ? { ...subject, step: 'key-stored', key } : undefined;
   }
 
+  private noteHint({ node, key, at }: NodeEvent<'VersionStored'>): void {
+    const followed = this.followedAtTime(at);
+    if (followed?.subject.pair.includes(node) && this.isInRange(key, followed.subject.range))
+      followed.hint ??= { holder: onlyHintHolder(this.facts.view, node, key), owner: node };
+  }
+
+  /** The ranges that agree get no beat each, because the view would leave the one that differs for them. */
+  private endRepair(event: NodeEvent<'OperationEnded'> & { readonly peer: NodeId }): void {
+    const { subject: node, peer, outcome, totals } = event;
+    if (this.repairing.delete(node) || outcome !== 'ok' || totals === undefined) return;
+
+    const statement = { kind: 'merkle-all-agree', node, peer, ranges: totals.ranges } as const;
+    this.list.add({ statement, topic: 'anti-entropy', tone: 'success', nodes: [node, peer] });
+  }
+
   private followedAtTime(at: number): FollowedRound | undefined {
     return this.followed !== undefined && at - this.followed.lastAt < ROUND_TIMEOUT_US ? this.followed : undefined;
   }
@@ -104,7 +126,10 @@ export class MerkleBeats {
   private compareRoots(event: NodeEvent<'MerkleLevelCompared'>): void {
     const { node, peer, round, range, at } = event;
     const subject = { view: 'merkle', round, range, pair: [node, peer], step: 0 } as const;
-    if (this.followedAtTime(at) !== undefined) return;
+    const isRequested = event.requested === true;
+    if (isRequested && countDiffering(event) === 0) return;
+    if (isRequested) this.repairing.add(node);
+    else if (this.followedAtTime(at) !== undefined) return;
 
     if (countDiffering(event) > 0) {
       const choice = this.choose(event);
@@ -132,16 +157,17 @@ export class MerkleBeats {
   }
 
   /** Returns undefined if the round is not to be followed. Otherwise returns the selected key, if it will repair that. */
-  private choose({ node, peer, round, range, at }: RoundEvent): Pick<RoundSubject, 'key'> | undefined {
+  private choose({ node, peer, round, range, at, requested }: RoundEvent): Pick<RoundSubject, 'key'> | undefined {
     const { list, facts, selected } = this;
     const isQuiet = this.requests.open.size === 0;
     const isInBurst = at - (this.burst?.lastAt ?? Number.NEGATIVE_INFINITY) < REPAIR_BURST_US;
-    if (!this.followsUser) return isQuiet && !isInBurst ? {} : undefined;
+    if (!this.followsUser) return requested || (isQuiet && !isInBurst) ? {} : undefined;
 
     list.dependsOnSelection = true;
     const key = list.selectedKey;
     const repairsKey = key !== undefined && this.isInRange(key, range) && this.differ(key, node, peer);
     const choice = repairsKey ? { key } : {};
+    if (requested) return choice;
     if (selected.round !== undefined) return round === selected.round ? choice : undefined;
     if (!isQuiet) return undefined;
     if (selected.range === undefined ? repairsKey : range === selected.range) return choice;
@@ -186,7 +212,8 @@ export class MerkleBeats {
     const isLast = 2 ** level === this.facts.settings?.merkleBuckets;
     followed.differingHashes = differing;
 
-    const statement = { kind: 'merkle-level', level, differing, compared: event.nodes.length, isLast } as const;
+    const empty = event.nodes.filter(({ mine, theirs }) => mine === '' && theirs === '').length;
+    const statement = { kind: 'merkle-level', level, differing, compared: event.nodes.length, empty, isLast } as const;
     this.say(statement, { ...followed.subject, step: level }, { onlyIn: 'merkle' });
   }
 
@@ -207,13 +234,16 @@ export class MerkleBeats {
     const { node, peer, outcome, hashes, sentBytes, fullCopyBytes, at } = event;
     const repairs = event.repairedHere + event.repairedThere;
     const subject = isFollowed && this.followed && ({ ...this.followed.subject, step: 'ended' } as const);
+    const hint = isFollowed && repairs === 0 ? this.followed?.hint : undefined;
     if (isFollowed) this.followed = undefined;
 
     let beat: Beat | undefined;
-    if (subject && outcome === 'exchanged') {
+    if (subject && outcome === 'exchanged' && hint !== undefined)
+      this.say({ kind: 'merkle-overtaken', node, peer, ...hint }, subject, {});
+    else if (subject && outcome === 'exchanged') {
       const cost = { repairs, hashes, sentBytes, fullCopyBytes };
       beat = this.say({ kind: 'merkle-repaired', node, peer, ...cost }, subject, { tone: 'success' });
-    } else if (subject && outcome === 'silent')
+    } else if (subject && outcome === 'silent' && !event.requested)
       this.say({ kind: 'merkle-abandoned', node, peer }, subject, { tone: 'failure' });
 
     if (repairs > 0) this.count(at, beat);

@@ -18,15 +18,15 @@ export const isFillWrite = ({ client, value }: Write): boolean =>
 export const isFillKey = ({ versions }: Pick<FactView, 'versions'>, key: string): boolean =>
   isFillWrite(versions.get(key)?.versions.values().next().value ?? {});
 
-/** The client that reads and writes the Merkle view's sample keys, which are `item:1`, `item:2` and so on. */
+/** In runs of earlier releases, the client of the Merkle view's sample keys: `item:1`, `item:2` and so on. */
 export const SAMPLE_CLIENT = 'samples';
 
 export const sampleDescription = (key: string): string => `Description of ${key}.`;
 
 /** The first value of the one sample key in which the replicas will differ. */
-export const SAMPLE_STOCK = '10 in stock';
+const SAMPLE_STOCK = '10 in stock';
 /** Its second value, which one replica misses. */
-export const UPDATED_STOCK = '9 in stock';
+const UPDATED_STOCK = '9 in stock';
 
 interface Request extends Write {
   readonly key?: string;

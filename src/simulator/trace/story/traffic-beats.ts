@@ -58,7 +58,8 @@ export class TrafficBeats {
     if ('request' in event && event.request !== undefined) return isLoadRequest(event.request);
     if (this.load === undefined) return this.isAftermath(event) && !isAntiEntropy(event);
     if (DETECTION_EVENTS.has(event.kind)) return true;
-    return 'round' in event || ('key' in event && typeof event.key === 'string' && !this.handMade.has(event.key));
+    if ('round' in event) return event.requested !== true;
+    return 'key' in event && typeof event.key === 'string' && !this.handMade.has(event.key);
   }
 
   /** Whether the event is work on a generated key, which the user has not selected, after its traffic has ended. */

@@ -164,13 +164,13 @@ const MERKLE: readonly PartScene[] = [
     parts: [
       ['tree', '[data-hash]', /root|both have/],
       ['root', '[data-hash="1"]', /root/],
-      ['bucket', /bucket 0/, /bucket [01]:/],
+      ['bucket', /Bucket 0/, /bucket [01]:/],
       ['differing', '[data-state=differs]', /: differs|roots differ/],
       ['skipped', /\d keys skipped/, /matches|skipped/],
       ['keys', /item 8/, /item 8/],
       ['cost', /Full copy/, /Full copy/],
       ['difference-count', /1 key/, /\b1 key/],
-      ['bucket-numbers', /bucket 0/, /buckets? 0/],
+      ['bucket-numbers', /Bucket 0/, /buckets? 0/i],
     ],
   },
 ];

@@ -21,7 +21,8 @@ export type AskNode = <Q extends NodeQuery>(node: NodeId, query: Q) => Steps<Nod
 
 const MAX_LISTED_RANGES = 100;
 const MAX_LISTED_PAIRS = 20;
-const MAX_LISTED_BUCKETS = 6;
+/** The versions of a key are read from the disks, so only the differing keys of this many buckets have them. */
+const MAX_READ_BUCKETS = 6;
 const MAX_KEYS_PER_BUCKET = 8;
 
 type Root = NodeResultOf<Extract<NodeQuery, { kind: 'Roots' }>>[number];
@@ -127,18 +128,20 @@ function* compareTrees(
   const differing = numbers.filter((bucket) => counts.differing[bucket] !== 0);
   const holdsKey = (bucket: number) => buckets[bucket]?.some(({ key }) => key === query.key);
   const wanted = query.bucket ?? differing.find(holdsKey);
-  const shown = differing.length > 0 ? differing : numbers.filter((bucket) => counts.keys[bucket] !== 0);
+  const occupied = numbers.filter((bucket) => counts.keys[bucket] !== 0);
 
   const listed: { bucket: number; rows: BucketKey[] }[] = [];
-  for (const bucket of [...new Set(wanted === undefined ? shown : [wanted, ...shown])].slice(0, MAX_LISTED_BUCKETS)) {
-    const priority = ({ key, differs }: BucketKey): number => (differs ? 2 : 0) + (key === query.key ? 1 : 0);
+  for (const bucket of new Set([...(wanted === undefined ? [] : [wanted]), ...differing, ...occupied])) {
+    const priority = ({ key, differs }: BucketKey): number => (differs ? 1 : 0) + (key === query.key ? 2 : 0);
     const rows = (buckets[bucket] ?? [])
-      .toSorted((a, b) => priority(b) - priority(a) || byName(a.key, b.key))
+      .toSorted((a, b) => priority(b) - priority(a) || (a.key < b.key ? -1 : 1))
       .slice(0, MAX_KEYS_PER_BUCKET);
     listed.push({ bucket, rows });
   }
 
-  const keys = listed.flatMap(({ rows }) => rows.map(({ key }) => key));
+  const keys = listed
+    .slice(0, MAX_READ_BUCKETS)
+    .flatMap(({ rows }) => rows.filter(({ differs }) => differs).map(({ key }) => key));
   const own = yield* fetchSummaries(ask, pair[0], keys);
   const other = yield* fetchSummaries(ask, pair[1], keys);
   return {
@@ -147,7 +150,10 @@ function* compareTrees(
     counts,
     listed: listed.map(({ bucket, rows }) => ({
       bucket,
-      keys: rows.map((row) => ({ ...row, versions: own && other && [own.get(row.key), other.get(row.key)] })),
+      keys: rows.map((row) => ({
+        ...row,
+        versions: own?.has(row.key) && other ? [own.get(row.key), other.get(row.key)] : undefined,
+      })),
     })),
   };
 }

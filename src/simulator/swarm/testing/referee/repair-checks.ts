@@ -245,14 +245,26 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
     isThatPeer: m.described('MerkleLevelCompared').some(({ peer }) => peer === pair.peer),
     differ: (latestAnswer(pair, m)?.differing?.length ?? 0) > 0,
   }),
-  'merkle-level': ({ level, differing, compared, isLast }, m) => ({
+  'merkle-all-agree': ({ node, peer, ranges }, m) => {
+    const rounds = m
+      .events('AntiEntropyEnded', 0)
+      .filter((end) => end.requested && end.node === node)
+      .slice(-ranges);
+    return {
+      comparedThoseRanges: new Set(rounds.map(({ range }) => range)).size === ranges,
+      allAgreed: rounds.every((end) => end.peer === peer && end.outcome === 'agreed'),
+    };
+  },
+  'merkle-level': ({ level, differing, compared, empty, isLast }, m) => ({
     isTheLastLevel: isLast === (2 ** level === m.settings.merkleBuckets),
     isThatAnswer: m.received('AnswerMerkle').some(({ at, from, to, message }) => {
       if (at !== m.at || message.differing?.length !== differing) return false;
       const asked = m
         .sent('CompareMerkle', to, from)
         .findLast((each) => each.message.round === message.round && each.message.step === message.step)?.message;
-      return asked?.level === level && asked.nodes.length === compared;
+      const isEqual = (index: number) => !message.differing?.some((each) => each.index === index);
+      const bothEmpty = asked?.nodes.filter(({ index, hash }) => hash === undefined && isEqual(index));
+      return asked?.level === level && asked.nodes.length === compared && bothEmpty?.length === empty;
     }),
   }),
   'merkle-keys-found': ({ node, peer, example, count }, m) => {
@@ -271,6 +283,19 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
       countsTheBytes: end?.sentBytes === sentBytes && end.fullCopyBytes === fullCopyBytes,
       countsTheHashes: ofRound.reduce((sum, { nodes }) => sum + nodes.length, 0) === hashes,
       countsTheRepairs: end !== undefined && end.repairedHere + end.repairedThere === repairs,
+    };
+  },
+  'merkle-overtaken': ({ node, peer, holder, owner }, m) => {
+    const end = m.eventsOf(node, 'AntiEntropyEnded').find((each) => each.peer === peer);
+    const startedAt =
+      m.sent('CompareMerkle', node, peer).find(({ message }) => message.round === end?.round)?.at ?? m.at;
+    return {
+      repairedNothing: end !== undefined && end.repairedHere + end.repairedThere === 0,
+      isOneOfThePair: owner === node || owner === peer,
+      storedAHint: m
+        .events('VersionStored', startedAt)
+        .some((each) => each.node === owner && each.cause === 'hint-delivery'),
+      cameFromThere: holder === undefined || holder === owner || m.received('DeliverHint', holder, owner).length > 0,
     };
   },
   'merkle-abandoned': ({ node, peer }, m) => ({

@@ -65,6 +65,8 @@ export const REPAIR_WORDINGS = {
     `${pairText(pair)} have equal root hashes for one range, so it needs no repair.`,
   'merkle-roots-differ': (pair: Pair) =>
     `${pairText(pair)} compare Merkle root hashes, which summarise the keys they share. The hashes differ, so some key differs.`,
+  'merkle-all-agree': (repair: Pair & { ranges: number }) =>
+    `${pairText(repair)} compare the root hashes of ${countText(repair.ranges, 'shared range')}. They match, so no key is sent.`,
   'merkle-level': levelText,
   'merkle-keys-found': keysFoundText,
   'merkle-repaired': (round: Pair & { repairs: number; hashes: number; sentBytes: number; fullCopyBytes: number }) => {
@@ -73,6 +75,8 @@ export const REPAIR_WORDINGS = {
       sentBytes < fullCopyBytes ? `: ${sizeText(sentBytes)} sent, instead of all ${sizeText(fullCopyBytes)}` : '';
     return `${pairText(round)} made ${countText(repairs, 'repair')} by comparing ${countText(hashes, 'hash', 'hashes')}${saving}.`;
   },
+  'merkle-overtaken': (round: Pair & { holder: NodeId | undefined; owner: NodeId }) =>
+    `${round.holder === undefined ? 'A' : `${round.holder}’s`} hint reached ${round.owner} first, so ${pairText(round)} found nothing left to repair.`,
   'merkle-abandoned': ({ node, peer }: Pair) => `${peer} stops responding, so ${node} abandons the comparison.`,
 
   'datacenter-behind': ({
@@ -160,11 +164,19 @@ function replicaRepairedText(repair: {
 const pairText = ({ node, peer }: Pair): string =>
   nodesText([node, peer].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })));
 
-function levelText(comparison: { level: number; differing: number; compared: number; isLast: boolean }): string {
-  const { level, differing, compared, isLast } = comparison;
+function levelText(comparison: {
+  level: number;
+  differing: number;
+  compared: number;
+  empty: number;
+  isLast: boolean;
+}): string {
+  const { level, differing, compared, empty, isLast } = comparison;
   if (differing !== 1 || compared !== 2)
     return `Level ${level}: ${differing} of ${compared} hashes ${differing === 1 ? 'differs' : 'differ'}.`;
   if (isLast) return `Level ${level}: one bucket, the smallest group, differs, so they compare its keys.`;
+  if (empty === 1)
+    return `Level ${level}: one half is empty on both replicas, so they follow the other, which differs.`;
   return level === 1
     ? 'Level 1: they split the keys into two groups, and skip the group whose hashes match.'
     : `Level ${level}: they split the differing group, and skip the matching half.`;
