@@ -104,7 +104,7 @@ test('projector mode keeps the ring large, and every view keeps Put in place and
       await showTab(page, view);
       expect(await button(page, 'Put').boundingBox(), view).toEqual(put);
     }
-    for (const name of ['Lower R', 'Raise W', 'Make two replicas differ'])
+    for (const name of ['Lower R', 'Raise W', 'Repair now'])
       await expect(button(page, name), name).toBeInViewport({ ratio: 1 });
     await showTab(page, 'Overview');
   };

@@ -132,7 +132,7 @@ function KeyRow({ row: { key, hashes }, differs, isSecret, isMarked, width, hasH
       <Row
         title={key}
         data-key={key}
-        data-lit={isMarked ? 0 : undefined}
+        data-glow={isMarked ? 0 : undefined}
         aria-current={isMarked || undefined}
         style={{ height: units(CARD.line) }}
         className={`flex min-h-0! w-full min-w-0! items-center justify-between gap-1 rounded-md border px-1.25 ${differs ? 'border-warn bg-warn-soft' : marked}`}

@@ -19,7 +19,7 @@ const MIN_ROW_WIDTH = 820;
 const DECISION_WIDTH = 330;
 
 /** In a picture's units. */
-export const panelHeight = (width: number): number => (width >= MIN_ROW_WIDTH ? 98 : width >= 560 ? 124 : 160);
+export const panelHeight = (width: number): number => (width >= MIN_ROW_WIDTH ? 98 : width >= 560 ? 120 : 146);
 
 interface KeyPanelProps extends Pick<ShownMerkle, 'progress' | 'overtakenBy'> {
   readonly found: FoundKey;

@@ -38,7 +38,7 @@ export const rangeReplicasText = (range: string): string => replicasOfRange(rang
 /** Says how a tree is made, and why it lacks the keys of the other `ranges` that hold some. */
 export function rangeText(range: string, ranges: number): string {
   if (ranges === 1) return 'A key’s hash goes into its bucket’s, and each hash above is made from the two below it.';
-  return `Each range has its own tree. This one has the keys stored on ${rangeReplicasText(range)}; the rest are in ${countOf(ranges - 1, 'other')}.`;
+  return `This tree has only the keys that are stored on ${rangeReplicasText(range)}. The rest are in ${countOf(ranges - 1, 'other tree')}.`;
 }
 
 /** Abbreviates two hashes to four digits each: the first four, unless those would hide a difference. */

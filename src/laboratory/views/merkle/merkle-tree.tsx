@@ -101,7 +101,7 @@ export function MerkleTree(props: MerkleTreeProps) {
               data-hash={id}
               data-state={state}
               data-part={partsOfNode(scene, id)}
-              data-lit={path.includes(node) ? path.indexOf(node) + 1 : undefined}
+              data-glow={path.includes(node) ? path.indexOf(node) + 1 : undefined}
               style={{ ...inBox(box), borderColor: isFaint ? border : colour, background: isSolid ? colour : soft }}
               className={`flex items-center justify-center gap-x-1 border-[0.09em] ${onOpen ? 'cursor-pointer' : ''} ${isTall ? 'flex-col rounded-[0.7em]' : 'rounded-full'} ${isSolid ? 'text-panel' : ''} ${isFaint ? 'text-ink-2' : ''} ${state === 'pending' ? 'border-dashed' : ''} ${shape === 'named' ? 'text-sm' : 'text-xs'} ${FADE}`}
               onFocus={() => setVisited(id)}
@@ -124,7 +124,7 @@ export function MerkleTree(props: MerkleTreeProps) {
 
 const LIGHT = { stepMs: 320, durationMs: 1100, glow: '0 0 0 0.2em var(--accent), 0 0 0.9em 0.25em var(--accent)' };
 
-/** Lights up the elements with `data-lit` in that order, whenever the key's hashes change. */
+/** Lights up the elements with `data-glow` in that order, whenever the key's hashes change. */
 function useLightUp(hashes: string | undefined) {
   const drawing = useRef<HTMLDivElement>(null);
 
@@ -132,10 +132,10 @@ function useLightUp(hashes: string | undefined) {
     const isStill = frameClock.reducedMotion.matches || drawing.current?.closest('[data-still]');
     if (hashes === undefined || isStill) return;
 
-    const animations = [...(drawing.current?.querySelectorAll<HTMLElement>('[data-lit]') ?? [])].map((element) =>
+    const animations = [...(drawing.current?.querySelectorAll<HTMLElement>('[data-glow]') ?? [])].map((element) =>
       element.animate(
         { boxShadow: ['none', LIGHT.glow, 'none'], offset: [0, 0.25, 1] },
-        { delay: LIGHT.stepMs * Number(element.dataset.lit), duration: LIGHT.durationMs },
+        { delay: LIGHT.stepMs * Number(element.dataset.glow), duration: LIGHT.durationMs },
       ),
     );
     return () => {

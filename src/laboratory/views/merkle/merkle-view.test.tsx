@@ -37,7 +37,7 @@ async function open(lab: ObservableLab, key: string, options: MountOptions = {})
 
 /** Presses Next step until the round has ended, and returns its captions. */
 async function descend(onStep?: (step: number) => Promise<void>): Promise<readonly string[]> {
-  await expect.element(button('Next step')).toBeVisible();
+  await expect.element(button('Next step'), { timeout: 5000 }).toBeVisible();
   const captions = [caption() ?? ''];
   while (button('Next step').query() !== null) {
     await onStep?.(captions.length);
@@ -66,6 +66,7 @@ it.each([
   expect([...lab.view('versions').keys()].sort()).toEqual(FRUIT);
   await screenshot(`merkle ${name} 2`);
 
+  await lab.pause();
   const pressedAt = lab.now();
   await button('Repair now').click();
   const captions = await descend((step) => screenshot(`merkle ${name} 3-${step}`));
@@ -91,7 +92,7 @@ it.each([
 
 it('credits a hint that arrives during a round, and draws no arrow', async () => {
   const lab = await labWithFruit({ antiEntropy: false });
-  const [first = '', , last = ''] = preferenceListOf(lab.config, 'kiwi');
+  const [first = '', , last = ''] = preferenceListOf(lab.config, 'kiwi').toSorted();
   await lab.kill(last);
   await lab.client('phone').put('kiwi', 'v2', { via: first });
   await lab.runFor(1000);
@@ -106,10 +107,32 @@ it('credits a hint that arrives during a round, and draws no arrow', async () =>
   const sent = lab.events({ kind: 'HintSent' }).length;
   await lab.setLink(hint?.holder ?? '', last, { latency: [400, 400] });
   while (lab.events({ kind: 'HintSent' }).length === sent) await lab.runFor(10);
-  await lab.repair(first, last);
-
   await open(lab, 'kiwi');
+  await expect.poll(panel).toMatch(/is stale/);
+  await lab.pause();
+  await button('Repair now').click();
+  await descend();
+
   await expect.poll(caption).toMatch(`${hint?.holder}’s hint reached ${last} first`);
+  await expect.poll(panel).toMatch(`${hint?.holder}’s hint reached ${last} first`);
+  expect(all('[data-head]')).toEqual([]);
+});
+
+it('stays on the key’s range under traffic, and narrates a requested repair', async () => {
+  const lab = await labWithFruit({});
+  await lab.partition([['n5']]);
+  await lab.startLoad({ perSecond: 50, keys: 200 });
+  await lab.runFor(3000);
+  await lab.pause();
+  await open(lab, 'kiwi');
+  await expect
+    .element(page.getByLabelText('Range'))
+    .toHaveValue(preferenceListOf(lab.config, 'kiwi').toSorted().join());
+  await screenshot('merkle under traffic');
+  expect(problems()).toEqual([]);
+
+  await button('Repair now').click();
+  await expect.poll(caption, { timeout: 5000 }).toMatch('compare Merkle root hashes');
 });
 
 const SEAT = { status: 'free', holder: 'nobody', price: 80 };

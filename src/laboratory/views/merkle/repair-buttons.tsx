@@ -60,7 +60,10 @@ export function RepairButtons({ shown, pair, target, onAct }: RepairButtonsProps
   const cutOff = (node: NodeId): void => {
     onAct();
     void actions.isolateNode(node);
-    document.getElementById(VALUE_INPUT_ID)?.focus();
+
+    const field = document.getElementById(VALUE_INPUT_ID);
+    field?.focus();
+    if (field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement) field.select();
   };
 
   // One button keeps its place and the keyboard's focus from the start of a repair to its end.
