@@ -20,9 +20,8 @@ export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair
 export type Transport = LabStatus['transport'];
 export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
 
-/** The reasons to stop the clock that a feature gives and withdraws. `skipping` lets it move the clock itself. */
-export type FeatureHold =
-  'compare' | 'lesson-editor' | 'hidden-embed' | 'restoring' | 'skipping' | 'capturing' | 'opening';
+/** The reasons to stop the clock that a feature gives and withdraws. */
+export type FeatureHold = 'compare' | 'lesson-editor' | 'hidden-embed' | 'restoring' | 'capturing' | 'opening';
 /** A reason to stop the clock of a lab that would otherwise play. */
 export type Hold = FeatureHold | 'history' | 'other-run' | 'between-actions' | 'rest';
 

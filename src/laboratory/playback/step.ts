@@ -173,8 +173,7 @@ class Transition {
     const queue = queues.inheritRequests(state.queue, now);
 
     // While the lab is not playing, the user or a program has chosen the moment of a fault.
-    const isMomentChosen =
-      clock.holds.includes('skipping') || (clock.choice !== 'playing' && queues.nextAction(queue, now) === undefined);
+    const isMomentChosen = clock.choice !== 'playing' && queues.nextAction(queue, now) === undefined;
     const actsAtOnce = turn.kind === 'immediate' || (turn.kind !== 'request' && isMomentChosen);
 
     const message = actsAtOnce ? undefined : queues.rejectionOf(queue, turn);

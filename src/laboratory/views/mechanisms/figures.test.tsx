@@ -527,7 +527,7 @@ describe('the figures of data', () => {
       ['label', /D1/],
       ['ancestry', /free/],
       ['change', /Changes|data-differs=/],
-      ['hash', /n4 [\da-f]{4}/],
+      ['hash', /(n4 has |>)[\da-f]{4}[<"]/],
       ['keys', /n1 has D3|data-key=/],
       ['difference-count', /1 differing key/],
     ] as const)('has no %s in a figure or its description if a lesson hides that', async (part, pattern) => {

@@ -11,7 +11,7 @@ export interface Branch {
 }
 
 /** A tree of up to this depth keeps its empty buckets. */
-const SMALL_DEPTH = 2;
+export const SMALL_DEPTH = 2;
 /** With at most this many occupied buckets, all are drawn. */
 const FEW_BUCKETS = 8;
 

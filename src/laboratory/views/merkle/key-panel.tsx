@@ -17,9 +17,16 @@ import type { ShownMerkle } from './use-merkle';
 /** In a narrower panel, the decision is below the replicas. */
 const MIN_ROW_WIDTH = 820;
 const DECISION_WIDTH = 330;
+/** The longest decision on one line, with room for its line breaks. */
+const DECISION_TEXT_WIDTH = 780;
 
 /** In a picture's units. */
-export const panelHeight = (width: number): number => (width >= MIN_ROW_WIDTH ? 98 : width >= 560 ? 120 : 146);
+export function panelHeight(width: number): number {
+  if (width >= MIN_ROW_WIDTH) return 98;
+
+  const decisionLines = Math.ceil(DECISION_TEXT_WIDTH / (width - 24));
+  return 104 + 18 * decisionLines;
+}
 
 interface KeyPanelProps extends Pick<ShownMerkle, 'progress' | 'overtakenBy'> {
   readonly found: FoundKey;
@@ -149,6 +156,6 @@ function RepairArrow({ pointsLeft, pointsRight }: { readonly pointsLeft: boolean
 }
 
 function repairText({ from, to, isMutual }: KeyRepair, isStored: boolean): string {
-  if (isMutual) return `${from} and ${to} exchange their siblings`;
+  if (isMutual) return 'the replicas exchange their siblings';
   return isStored ? `${to} is repaired` : `${from} sends its version to ${to}`;
 }

@@ -6,7 +6,7 @@ import type { Size } from '../../browser/use-size';
 import { type Box, boxAround } from '../picture/geometry/label-placement';
 import { clamp } from '../picture/geometry/ring-geometry';
 import type { PictureLayout } from '../picture/picture-layout';
-import { type Branch, drawnTree, leavesOf } from './drawn-tree';
+import { type Branch, drawnTree, leavesOf, SMALL_DEPTH } from './drawn-tree';
 import { levelOf, type TreeScene } from './merkle-scene';
 
 /**
@@ -66,7 +66,7 @@ const NUMBER_WIDTH = 24;
 const ROOT_WIDTH = 230;
 const GAP = { column: 4, leastRow: 5, mostRow: 46, stem: 10 };
 const COLUMN = { least: 76, focus: 250, most: 290 };
-const KEY_LINES = { wanted: 3, most: 7 };
+const KEY_LINES = { wanted: 3, few: 5, most: 7 };
 
 export const CARD = { line: 24, headingLine: 20, frame: 8, wide: 215 } as const;
 
@@ -140,7 +140,8 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
       return { node, box: { x, y: base + GAP.stem, width, height: below - GAP.stem } };
     });
 
-  const isCrowded = hasHashes && !withHashes.includes(shape);
+  const hidesFewKeys = keyLines < keys && keys <= KEY_LINES.few && scene.depth <= SMALL_DEPTH;
+  const isCrowded = hidesFewKeys || (hasHashes && !withHashes.includes(shape));
   return { nodes, base, cards, headingLines, keyLines, isCrowded, width: room.width, height: base + below };
 }
 

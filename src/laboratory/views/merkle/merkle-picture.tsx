@@ -76,7 +76,10 @@ export function MerklePicture(props: MerklePictureProps) {
             />
           </Lines>
         )}
-        <MerkleTree {...{ scene, focus, markedKey, hasHashes, onOpen, onSelectKey }} layout={drawing} />
+        {/* A saved picture leaves out the siblings that follow a tree. */}
+        <div>
+          <MerkleTree {...{ scene, focus, markedKey, hasHashes, onOpen, onSelectKey }} layout={drawing} />
+        </div>
         {found !== undefined ? (
           <KeyPanel {...{ found, progress, overtakenBy, hasClocks, width }} pair={scene.pair} style={inBox(panelBox)} />
         ) : (

@@ -142,7 +142,7 @@ export function leafStatus(scene: TreeScene, id: number, isWordy: boolean): { te
 
   if (state === 'differs') {
     const isListed = isBucket && round?.listed.includes(id - 2 ** depth);
-    return { text: isListed && isWordy ? 'key hashes sent' : 'differs', state };
+    return { text: isListed && isWordy ? 'hashes sent' : 'differs', state };
   }
   if (state !== 'pending' && (round !== undefined || repaired !== undefined))
     return { text: isWordy && keys && isBucket ? `${keys} skipped` : 'skipped', state: 'matches' };
@@ -166,7 +166,7 @@ export function describeTree(scene: TreeScene): string {
 }
 
 /** A tree node's text alternative and tooltip: its sign in words, its caption, and its hashes as they are drawn. */
-export function describeTreeNode(scene: TreeScene, node: Pick<Branch, 'id' | 'last'>): string {
+export function describeTreeNode(scene: TreeScene, node: Pick<Branch, 'id' | 'last'>, hasHashes = true): string {
   const id = shownInChain(scene, node);
   const chain =
     node.id === node.last
@@ -180,6 +180,7 @@ export function describeTreeNode(scene: TreeScene, node: Pick<Branch, 'id' | 'la
   if (isSingleTree(scene)) return `${name}: hash ${a}`;
 
   const caption = captionOf(scene, id).join(' ').trim();
+  if (!hasHashes) return `${name}: ${hashes[0] === hashes[1] ? 'matches' : 'differs'}; ${caption}`;
   if (hashes[0] !== hashes[1])
     return `${name}: differs; ${caption}; ${scene.pair[0]} has ${a}, ${scene.pair[1]} has ${b}`;
   return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: matches; ${caption}; both have ${a}`;

@@ -84,7 +84,7 @@ export function MerkleTree(props: MerkleTreeProps) {
           const isSolid = (shape === 'sign' || shape === 'dot') && (state === 'differs' || state === 'matches');
           const isFaint = state === 'unvisited' || isAhead(scene, id);
           const border = path.includes(node) ? 'var(--accent)' : 'var(--line-strong)';
-          const label = describeTreeNode(scene, node);
+          const label = describeTreeNode(scene, node, hasHashes);
           const isTall = shape === 'stack' || (shape === 'named' && id !== node.last);
           return (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keys

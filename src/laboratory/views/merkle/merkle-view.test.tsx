@@ -105,7 +105,7 @@ it('credits a hint that arrives during a round, and draws no arrow', async () =>
   await lab.setLink(last, first, { latency: [80, 80] });
   await lab.resumeNode(hint?.holder ?? '');
   const sent = lab.events({ kind: 'HintSent' }).length;
-  await lab.setLink(hint?.holder ?? '', last, { latency: [400, 400] });
+  await lab.setLink(hint?.holder ?? '', last, { latency: [700, 700] });
   while (lab.events({ kind: 'HintSent' }).length === sent) await lab.runFor(10);
   await open(lab, 'kiwi');
   await expect.poll(panel).toMatch(/is stale/);

@@ -74,7 +74,7 @@ export function MerkleView() {
   const followAction = (): void =>
     choose(differs && choice.pair && comparison ? { range: comparison.range, pair: choice.pair } : {});
 
-  // Lessons ask the student to work out what a round would cost.
+  // Lessons ask the student to work out what a round would send. The detail line would say that too.
   const hasCost = tree.hasCost && (mode !== 'brief' || !isLaboratory);
   const predicts = hasCost && hasControls && differs;
   const headline = tree.hasHeadline ? headlineOf(shown, predicts) : undefined;
@@ -85,7 +85,7 @@ export function MerkleView() {
     <ViewFrame
       name="merkle"
       headline={headline && merkleHeadlineText(headline)}
-      detail={detail}
+      detail={tree.hasCost && tree.hasKeys && detail}
       controls={
         hasControls ? (
           <>

@@ -38,6 +38,11 @@ interface FollowedRound {
   lastAt: number;
   /** The number of hashes that differ on its latest level; 0 once its keys have had their beat. */
   differingHashes: number;
+}
+
+interface RunningRound {
+  readonly peer: NodeId;
+  readonly range: string;
   /** A hint that has updated one of the two replicas since the round began. */
   hint?: { readonly holder: NodeId | undefined; readonly owner: NodeId };
 }
@@ -60,6 +65,8 @@ export class MerkleBeats {
   private burst: Burst | undefined;
   private agreedAt = Number.NEGATIVE_INFINITY;
   private faultyAt = Number.NEGATIVE_INFINITY;
+  /** The round that each node has started and not ended. */
+  private readonly running = new Map<NodeId, RunningRound>();
   /** The nodes whose requested repair has found different roots. */
   private readonly repairing = new Set<NodeId>();
 
@@ -84,7 +91,8 @@ export class MerkleBeats {
     const followed = this.followed?.subject.round === event.round ? this.followed : undefined;
     if (followed !== undefined) followed.lastAt = event.at;
 
-    if (event.kind === 'AntiEntropyEnded') this.end(event, followed !== undefined);
+    if (event.kind === 'AntiEntropyStarted') this.running.set(event.node, { peer: event.peer, range: event.range });
+    else if (event.kind === 'AntiEntropyEnded') this.end(event, followed !== undefined);
     else if (event.kind === 'MerkleLevelCompared' && event.level === 0) this.compareRoots(event);
     else if (event.kind === 'MerkleLevelCompared' && followed !== undefined) this.compareLevel(event, followed);
     else if (event.kind === 'BucketsExchanged' && followed !== undefined) this.findKeys(event, followed);
@@ -100,10 +108,10 @@ export class MerkleBeats {
     return isFollowed ? { ...subject, step: 'key-stored', key } : undefined;
   }
 
-  private noteHint({ node, key, at }: NodeEvent<'VersionStored'>): void {
-    const followed = this.followedAtTime(at);
-    if (followed?.subject.pair.includes(node) && this.isInRange(key, followed.subject.range))
-      followed.hint ??= { holder: onlyHintHolder(this.facts.view, node, key), owner: node };
+  private noteHint({ node: owner, key }: NodeEvent<'VersionStored'>): void {
+    for (const [node, round] of this.running)
+      if ((node === owner || round.peer === owner) && this.isInRange(key, round.range))
+        round.hint ??= { holder: onlyHintHolder(this.facts.view, owner, key), owner };
   }
 
   /** The ranges that agree get no beat each, because the view would leave the one that differs for them. */
@@ -234,7 +242,8 @@ export class MerkleBeats {
     const { node, peer, outcome, hashes, sentBytes, fullCopyBytes, at } = event;
     const repairs = event.repairedHere + event.repairedThere;
     const subject = isFollowed && this.followed && ({ ...this.followed.subject, step: 'ended' } as const);
-    const hint = isFollowed && repairs === 0 ? this.followed?.hint : undefined;
+    const hint = repairs === 0 ? this.running.get(node)?.hint : undefined;
+    this.running.delete(node);
     if (isFollowed) this.followed = undefined;
 
     let beat: Beat | undefined;

@@ -166,7 +166,7 @@ const MERKLE: readonly PartScene[] = [
       ['root', '[data-hash="1"]', /root/],
       ['bucket', /Bucket 0/, /bucket [01]:/],
       ['differing', '[data-state=differs]', /: differs|roots differ/],
-      ['skipped', /\d keys skipped/, /matches|skipped/],
+      ['skipped', /skipped/, /matches|skipped/],
       ['keys', /item 8/, /item 8/],
       ['cost', /Full copy/, /Full copy/],
       ['difference-count', /1 key/, /\b1 key/],
