@@ -94,6 +94,7 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
   silent: 'no response',
   'cut-short': 'interrupted',
   'other-ring': 'different rings',
+  preempted: 'postponed',
 };
 
 export const roundLabel = ({ node, peer, startedAt, outcome, keysDiffering }: MerkleRoundView): string =>

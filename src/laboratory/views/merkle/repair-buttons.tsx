@@ -4,12 +4,12 @@ import { useEffect, useRef } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { isDown, isResponsive } from '#simulator/trace/facts/faults.ts';
 import { showError } from '../../browser/toast';
-import { VALUE_INPUT_ID } from '../../client-panel/use-client';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { isRunning } from '../../playback/clock';
 import { playbackOf } from '../../playback/store';
+import { KEY_INPUT_ID } from '../../state/clients';
 import { repairNow, stepToRepair, type Target } from './merkle-actions';
 import { differsAt } from './merkle-scene';
 import type { ShownMerkle } from './use-merkle';
@@ -61,7 +61,10 @@ export function RepairButtons({ shown, pair, target, onAct }: RepairButtonsProps
     onAct();
     void actions.isolateNode(node);
 
-    const field = document.getElementById(VALUE_INPUT_ID);
+    const field = document
+      .getElementById(KEY_INPUT_ID)
+      ?.closest('form')
+      ?.querySelector<HTMLElement>('[aria-label=Value]');
     field?.focus();
     if (field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement) field.select();
   };

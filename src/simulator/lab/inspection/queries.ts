@@ -6,7 +6,6 @@ export type {
   MerkleSurvey,
   NodeRecords,
   Query,
-  ReplicaPair,
   ReplicaSummary,
   ResultOf,
 } from '../../cluster/wire/inspection';

@@ -92,6 +92,7 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
         'cut-short': `${node} went down while comparing with ${peer}`,
         silent: `${peer} did not respond to ${node}`,
         'other-ring': `${both} had different ring versions`,
+        preempted: `${node} postponed this round for a requested repair`,
       };
       return `Past round at ${momentText(startedAt)}: ${outcomes[outcome]}`;
     }
