@@ -228,7 +228,7 @@ test('on a phone, a client stands above the nodes, and the deepest Merkle tree f
   const config = { nodes: 3, placement: 'equal-partitions', merkleBuckets: 256, hintedHandoff: false };
   await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...SHARES_LESSON, config, steps }))}`);
   await expect(page.getByRole('treeitem', { name: /^bucket \d+: differs/ })).toBeVisible();
-  await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
+  await expect(page.getByRole('region', { name: /^Bucket \d+$/ }).first()).toBeInViewport({ ratio: 0.99 });
 });
 
 test('on a small phone, a step’s text and what it asks about are in view together', { tag: '@nightly' }, async ({

@@ -55,5 +55,5 @@ test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy o
     .press('Enter');
   await expect(view(page).locator('[data-key^="key "]').first()).toBeVisible();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(page.getByRole('treeitem', { name: /^bucket \d+: matches/, selected: true })).toBeVisible();
+  await expect(page.getByRole('treeitem', { name: /^bucket \d+: differs/ })).toBeVisible();
 });

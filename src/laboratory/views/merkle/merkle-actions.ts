@@ -64,13 +64,20 @@ export function replicaToMiss(view: ClusterView, replicas: readonly NodeId[], en
  * Heals the link between two replicas and starts their repair at the same lab time, as one action. Their other links
  * stay cut, so that no hint or third replica comes first. Resolves once the repair has been requested.
  */
-export function repairNow(lab: ObservableLab, [a, b]: Pair, onStart?: () => void): Promise<void> {
-  return actInTurn(lab, { kind: 'change', name: `repair ${a} and ${b}`, skipsRepair: true }, async () => {
+export async function repairNow(lab: ObservableLab, [a, b]: Pair, onStart?: () => void): Promise<void> {
+  const name = `repair ${a} and ${b}`;
+  const { ended } = await actInTurn(lab, { kind: 'change', name, skipsRepair: true }, async () => {
     onStart?.();
     const healed = isCutEitherWay(lab.trace.latest(), a, b) ? lab.heal(a, b) : undefined;
-    lab.repair(a, b).catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown));
+    const repaired = lab.repair(a, b).catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown));
     await healed;
+    return { ended: repaired };
   });
+
+  // Nothing waits for this action. Without it, Wait between actions would stop the clock in the middle of the round.
+  playbackOf(lab)
+    .act({ kind: 'immediate', name }, () => ended)
+    .catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown));
 }
 
 /** Before a repair's first caption come those of the heal, and of whatever else was under way. */

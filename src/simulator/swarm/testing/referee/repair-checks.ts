@@ -246,13 +246,13 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
     differ: (latestAnswer(pair, m)?.differing?.length ?? 0) > 0,
   }),
   'merkle-all-agree': ({ node, peer, ranges }, m) => {
-    const rounds = m
-      .events('AntiEntropyEnded', 0)
-      .filter((end) => end.requested && end.node === node)
-      .slice(-ranges);
+    const totals = m.described('OperationEnded')[0]?.totals;
+    const requested = m.events('AntiEntropyEnded', 0).filter((end) => end.requested && end.node === node);
+    const rounds = requested.filter((end) => end.peer === peer).slice(-ranges);
     return {
-      comparedThoseRanges: new Set(rounds.map(({ range }) => range)).size === ranges,
-      allAgreed: rounds.every((end) => end.peer === peer && end.outcome === 'agreed'),
+      comparedThoseRanges: totals?.ranges === ranges && new Set(rounds.map(({ range }) => range)).size === ranges,
+      isThatPeer: m.described('OperationEnded').some((end) => end.action === 'repair' && end.peer === peer),
+      allAgreed: rounds.every(({ outcome }) => outcome === 'agreed'),
     };
   },
   'merkle-level': ({ level, differing, compared, empty, isLast }, m) => ({
