@@ -95,7 +95,6 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
   'cut-short': 'interrupted',
   preempted: 'postponed',
   'other-ring': 'different rings',
-  preempted: 'postponed',
 };
 
 export const roundLabel = ({ node, peer, startedAt, outcome, keysDiffering }: MerkleRoundView): string =>

@@ -93,7 +93,6 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
         silent: `${peer} did not respond to ${node}`,
         preempted: `${node} postponed this round for a requested repair`,
         'other-ring': `${both} had different ring versions`,
-        preempted: `${node} postponed this round for a requested repair`,
       };
       return `Past round at ${momentText(startedAt)}: ${outcomes[outcome]}`;
     }
