@@ -24,7 +24,7 @@ import { gossipModel } from '#laboratory/views/gossip/gossip-model.ts';
 import { layOutGossip } from '#laboratory/views/gossip/network-layout.ts';
 import { layOutMerkle } from '#laboratory/views/merkle/merkle-layout.ts';
 import { headlineOf, merkleModel, merkleSubject } from '#laboratory/views/merkle/merkle-model.ts';
-import { levelOf } from '#laboratory/views/merkle/merkle-scene.ts';
+import { levelOf, shownInChain } from '#laboratory/views/merkle/merkle-scene.ts';
 import { messagesModel } from '#laboratory/views/messages/messages-model.ts';
 import { networkModel } from '#laboratory/views/network/scene/network-model.ts';
 import { layOutCompaction } from '#laboratory/views/storage/compaction-layout.ts';
@@ -172,9 +172,9 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
     const { scene, outline, bucket, repair, isStored } = model;
     assert(survey !== undefined && scene !== undefined, moment.caption.text);
 
-    const request = { scene, outline, focus: bucket, isOpened: false, hasHashes: false, keysHeight: 0, costHeight: 0 };
+    const request = { scene: outline ?? scene, focus: bucket, hasHashes: true, hasKeys: true };
     const compared = layOutMerkle(request, ROOM).nodes.filter(({ id }) => scene.hashes.has(id));
-    const level = Math.max(...compared.map(({ id }) => levelOf(id)));
+    const level = Math.max(...compared.map((node) => levelOf(shownInChain(scene, node))));
     return {
       shows: [...scene.pair, `key ${repair?.key ?? query.key}`, `level ${level}`],
       says: [headlineOf(model, true), scene, bucket, repair, isStored],
