@@ -18,8 +18,8 @@ import { mountLaboratory } from '../../testing/mount-page';
 import { pointAtRing } from '../../testing/ring-pointer';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
-import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
+import { LOOKS } from '../merkle/sign';
 import { angleOf, TURN } from '../picture/geometry/ring-geometry';
 import { RingRow } from '../ring/ring-row';
 import { placeOfToken, walkOf } from '../ring/walk/walk';
@@ -494,8 +494,10 @@ describe('the figures of data', () => {
       const tops = all('[data-status=sibling]').map((card) => card.getBoundingClientRect().top);
       expect(tops).toEqual([tops[0], tops[0]]);
       expect(textsOf('[data-differs]')).toEqual(CHANGES);
-      expect(textsOf('#merkle :is(h2, [data-key])')).toEqual(['If n1 and n4 compared their trees', `${SEAT} D3 D2`]);
-      expect(all('#merkle [data-key] path').map((sign) => sign.getAttribute('d'))).toEqual([LOOKS.differs.sign]);
+      expect(textsOf('#merkle h2')).toEqual(['If n1 and n4 compared their trees']);
+      expect(all(`#merkle [data-key="${SEAT}"] path`).map((sign) => sign.getAttribute('d'))).toEqual([
+        LOOKS.differs.sign,
+      ]);
 
       const [cut] = lab.trace.latest().links.cut.values();
       useUiStore.getState().goTo({ at: cut?.since ?? lab.now() });
@@ -526,7 +528,7 @@ describe('the figures of data', () => {
       ['label', /D1/],
       ['ancestry', /free/],
       ['change', /Changes|data-differs=/],
-      ['hash', /n4 [\da-f]{4}/],
+      ['hash', /(n4 has |>)[\da-f]{4}[<"]/],
       ['keys', /n1 has D3|data-key=/],
       ['difference-count', /1 differing key/],
     ] as const)('has no %s in a figure or its description if a lesson hides that', async (part, pattern) => {
