@@ -326,10 +326,10 @@ export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
       inputsExist: started?.inputs.every(({ table }) => t.contents.tables.some((each) => each.table === table)),
     };
   },
-  compacted: ({ node, inputs, level, dropped }, t) => {
+  compacted: ({ node, inputs, level }, t) => {
     const ended = lastOn(t, 'CompactionEnded', node);
     return {
-      counts: ended?.inputs.length === inputs && ended.outputLevel === level && ended.droppedVersions === dropped,
+      counts: ended?.inputs.length === inputs && ended.outputLevel === level,
       inputsAreGone: ended?.inputs.every(({ table }) => t.contents.tables.every((each) => each.table !== table)),
     };
   },

@@ -32,7 +32,7 @@ import { branchActions } from './branch-actions';
 import { nodeActions } from './node-actions';
 import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
-import { SAMPLES, type Sample, type StorageGoal, withoutPlayback, writeUntil } from './sample-data';
+import { SAMPLES, type Sample } from './sample-data';
 import { undoActions } from './undo-action';
 import type { UndoFollower } from './undo-choice';
 
@@ -54,6 +54,7 @@ export function createActions(lab: ObservableLab, { explainPast, loadUndoFollowe
   return {
     ...requestActions(lab, run),
     ...nodeActions(lab, run),
+    ...storageActions(lab, run),
     ...linkActions(lab, run),
     ...trafficActions(lab, run),
     skipTime: (seconds: number) =>
@@ -106,16 +107,6 @@ const MAX_NAMED_CHARACTERS = 20;
 function requestActions(lab: ObservableLab, run: ActionRunner) {
   const once = createSingleFlight();
   const oncePerClick = createSingleFlight(DOUBLE_CLICK_MS);
-
-  /** Fills use the same keys, so they run one at a time, even in a paused lab, where batches do not wait. */
-  let filling: Promise<unknown> = Promise.resolve();
-  const fillMemtables = async (node: NodeId, goal: StorageGoal): Promise<void> => {
-    const name = `write until the ${goal}`;
-    await once(name, () => {
-      filling = filling.then(() => run(() => writeUntil(lab, node, goal), { kind: 'batch', name }));
-      return filling;
-    });
-  };
 
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
   const writeSamples = async (samples: readonly Sample[]): Promise<void> => {
@@ -195,14 +186,19 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       });
     },
     loadSamples: () => writeSamples(SAMPLES),
-    /** Reads a key through `node` at full speed, for a view that then plays the read itself. */
-    readAtOnce: async (node: NodeId, key: string) =>
-      void (await run(() => withoutPlayback(lab, lab.get(key, { via: node })), {
-        kind: 'batch',
-        name: `get via ${node}`,
-      })),
-    writeUntil: fillMemtables,
   };
+}
+
+/** As batches, these hold up later actions only while no node is paused. A caption reports each outcome. */
+function storageActions(lab: ObservableLab, run: ActionRunner) {
+  const operate = (verb: 'flush' | 'compact') => async (node: NodeId) => {
+    const send = () => {
+      notifyIfPaused(lab);
+      return lab[verb](node);
+    };
+    await run(send, { kind: 'batch', name: `${verb} ${node}` });
+  };
+  return { flush: operate('flush'), compact: operate('compact') };
 }
 
 function trafficActions(lab: ObservableLab, run: ActionRunner) {

@@ -97,8 +97,8 @@ function clusterItems({ view, actions, canAct, tools, links }: PaletteContext): 
       run: () => showTab('traffic'),
     },
     {
-      label: 'Write until a node flushes or compacts…',
-      words: ['memtable', 'full', 'SSTable', 'compaction'],
+      label: 'Flush or compact a node…',
+      words: ['memtable', 'SSTable', 'compaction'],
       run: () => showTab('storage'),
     },
     {

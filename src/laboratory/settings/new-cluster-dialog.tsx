@@ -42,6 +42,8 @@ const SEED: NumberSetting = {
 const DEFAULT_SEED = '1';
 const PRESETS: Readonly<Record<string, ConfigInput>> = {
   'One region': {},
+  // Every node holds every key, a Merkle tree fits on the screen, no hint repairs a replica, and a tombstone expires.
+  Blackboard: { nodes: 3, merkleBuckets: 4, hintedHandoff: false, tombstoneGraceMs: 60_000 },
   'Two regions': PAGE_TWO_REGIONS,
   'Three regions': PAGE_THREE_REGIONS,
   Linearizable: { consistency: 'cp' },

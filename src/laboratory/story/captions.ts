@@ -166,6 +166,7 @@ const SELF_NAMING: readonly Statement['kind'][] = [
   'siblings-explained',
   'conflict-accepted',
   'place-searched',
+  'tables-out-of-range',
 ];
 
 /** A name depends only on what has happened by its beat, so that a replay has the captions of the live run. */

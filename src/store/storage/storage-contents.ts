@@ -17,6 +17,8 @@ export interface Listing<Value> {
   readonly total: number | undefined;
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
+  /** The entries of the query's pinned keys that lie outside the excerpt. */
+  readonly pinned?: readonly ListedEntry<Value>[];
 }
 
 /** Why a file was not read. */

@@ -1,24 +1,26 @@
 // Chooses the few keys with which the Storage view plays a compaction, from the real entries of its inputs and outputs.
 import { groupBy } from '#base/collections.ts';
 import type { LabTime } from '#base/ids.ts';
-import type { Entry } from '#simulator/trace/headlines/read-steps.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
 import type { StorageContents, TableView } from '#simulator/trace/views/views.ts';
 
 export interface Compaction {
   readonly inputs: readonly TableView[];
-  /** Empty until it has ended. */
   readonly outputs: readonly TableView[];
-  /** When it ended, or else when it began. */
+  /** When it ended. */
   readonly at: LabTime;
-  readonly hasEnded: boolean;
 }
+
+/** Why a compaction drops an entry. A `repeated` one has only versions that the key's newest entry has too. */
+export type DropReason = 'overwritten' | 'deleted' | 'purged' | 'repeated';
 
 export interface MergedEntry {
   readonly entry: Entry;
   readonly table: number;
-  /** Whether an output has the entry. */
-  readonly isKept: boolean;
+  /** The output that has the entry, or else why none has. */
+  readonly fate: number | DropReason;
 }
 
 export interface MergedKey {
@@ -27,9 +29,14 @@ export interface MergedKey {
   readonly entries: readonly MergedEntry[];
 }
 
-/** Deeper levels are older. Within level 0, a higher number is newer, and within another level, keys decide. */
-export const newestFirst = (tables: readonly TableView[]): readonly TableView[] =>
-  tables.toSorted((a, b) => a.level - b.level || (a.level === 0 ? b.table - a.table : a.table - b.table));
+export interface Excerpt {
+  /** In key order. */
+  readonly keys: readonly MergedKey[];
+  /** How many of the clients' entries were dropped. Undefined unless `keys` has them all. */
+  readonly dropped: number | undefined;
+}
+
+export const isDropped = ({ fate }: Pick<MergedEntry, 'fate'>): boolean => typeof fate !== 'number';
 
 /** Undefined if a table could not be listed. */
 function listingsOf(tables: readonly TableView[], contents: StorageContents | undefined) {
@@ -42,36 +49,57 @@ function listingsOf(tables: readonly TableView[], contents: StorageContents | un
   return listings.length === tables.length ? listings : undefined;
 }
 
+function dropReason(entry: Entry, newest: Entry): DropReason {
+  const isHint = entry.key.startsWith('h/');
+  if (newest.value === undefined)
+    return !isHint && (entry.value === undefined || isClientTombstone(entry)) ? 'purged' : 'deleted';
+
+  const remaining = newest.value.siblings.map(({ dot }) => versionId(dot));
+  if (entry.value?.siblings.every(({ dot }) => remaining.includes(versionId(dot)))) return 'repeated';
+  return isClientTombstone(newest) ? 'deleted' : 'overwritten';
+}
+
 /**
- * Returns at most `count` consecutive keys, around the first that loses an entry. `before` and `after` are inspections
- * of the engine at the same key. Returns none if they lack one of the compaction's tables.
+ * Returns at most `count` keys: the `pinned` ones first, and then those that lose an entry. `before` and `after` are
+ * inspections of the engine with those pinned keys. Returns none if they lack one of the compaction's tables.
  */
 export function excerptOf(
   { inputs, outputs }: Compaction,
   before: StorageContents | undefined,
   after: StorageContents | undefined,
   count: number,
-): readonly MergedKey[] {
+  pinned: readonly string[] = [],
+): Excerpt {
   const read = listingsOf(inputs, before);
   const written = listingsOf(outputs, after);
-  if (read === undefined || written === undefined) return [];
+  if (read === undefined || written === undefined) return { keys: [], dropped: undefined };
 
   // A large table is listed only in part. Beyond that part, nothing is known about a key.
   const isCovered = (key: string) =>
+    pinned.includes(key) ||
     [...read, ...written].every(
       ({ entries, hasEarlier, hasLater }) =>
         !(hasEarlier && key <= (entries[0]?.key ?? key)) && !(hasLater && key >= (entries.at(-1)?.key ?? key)),
     );
-  const kept = new Set(written.flatMap(({ entries }) => entries.map(({ sequence }) => sequence)));
-  const merged = read
-    .flatMap(({ entries, table }) => entries.map((entry) => ({ entry, table, isKept: kept.has(entry.sequence) })))
+  const entriesIn = (listings: typeof read) =>
+    listings.flatMap(({ entries, pinned = [], table }) => [...entries, ...pinned].map((entry) => ({ entry, table })));
+  const kept = new Map(entriesIn(written).map(({ entry, table }) => [entry.sequence, table]));
+  const merged = entriesIn(read)
     .filter(({ entry }) => isClientRecord(entry) && isCovered(entry.key))
     .sort((a, b) => b.entry.sequence - a.entry.sequence);
-  const keys = [...groupBy(merged, ({ entry }) => entry.key)]
-    .map(([key, entries]) => ({ key, entries }))
-    .sort((a, b) => (a.key < b.key ? -1 : 1));
 
-  const repeated = keys.findIndex(({ entries }) => entries.length > 1);
-  const start = repeated < count ? 0 : Math.min(repeated - 1, keys.length - count);
-  return keys.slice(start, start + count);
+  const all = [...groupBy(merged, ({ entry }) => entry.key)].map(([key, entries]): MergedKey => {
+    const fateOf = (entry: Entry) => kept.get(entry.sequence) ?? dropReason(entry, entries[0]?.entry ?? entry);
+    return { key, entries: entries.map((each) => ({ ...each, fate: fateOf(each.entry) })) };
+  });
+  const byKey = (a: MergedKey, b: MergedKey) => (a.key < b.key ? -1 : 1);
+  const rankOf = ({ key, entries }: MergedKey) => 2 * Number(pinned.includes(key)) + Number(entries.some(isDropped));
+  const keys = all
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || byKey(a, b))
+    .slice(0, count)
+    .sort(byKey);
+
+  const droppedIn = (some: readonly MergedKey[]) => some.flatMap(({ entries }) => entries.filter(isDropped)).length;
+  const isWhole = [...read, ...written].every(({ hasEarlier, hasLater }) => !hasEarlier && !hasLater);
+  return { keys, dropped: isWhole && droppedIn(keys) === droppedIn(all) ? droppedIn(all) : undefined };
 }

@@ -8,14 +8,14 @@ import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { setBounded } from '#simulator/trace/views/bounded.ts';
 import type { StorageContents, StorageView, TableView } from '#simulator/trace/views/views.ts';
 import { isLoaded } from '../../selectors/running-load';
-import { type Compaction, excerptOf, type MergedKey } from './compaction-excerpt';
+import { userKeys } from '../../selectors/user-keys';
+import { type Compaction, type Excerpt, excerptOf } from './compaction-excerpt';
 
 const MAX_KEYS = 10;
 const MAX_KEPT = 64;
 
-export interface LoadedCompaction extends Compaction {
-  /** Empty while they load, under traffic, and if the run cannot be replayed. Only the counts are known then. */
-  readonly keys: readonly MergedKey[];
+/** It has no keys while they load, under traffic, and if the run cannot be replayed. */
+export interface LoadedCompaction extends Compaction, Excerpt {
   /** The inspected tables, before and after. */
   readonly listed: StorageContents['tables'];
   readonly isLoading: boolean;
@@ -40,35 +40,37 @@ export class CompactionLoader {
     return () => this.listeners.delete(listener);
   };
 
-  /** Returns the compaction that began or ended at `at`, and starts to load it. Undefined if the trace lacks its tables. */
-  get(node: NodeId, at: LabTime, event: 'began' | 'ended'): LoadedCompaction | undefined {
-    const id = `${node} ${at} ${event}`;
+  /** Returns the compaction that ended at `at`, and starts to load it. Undefined if the trace lacks its tables. */
+  get(node: NodeId, at: LabTime): LoadedCompaction | undefined {
+    const id = `${node} ${at}`;
     if (this.known.has(id) || at < this.trace.beginsAt) return this.known.get(id);
 
     const view = this.trace.at(at);
     const isLoading = !isLoaded(view);
     const storage = view.storage.get(node);
-    const found = storage && (event === 'began' ? runningCompaction(storage) : this.endedCompaction(node, storage));
-    const compaction = found && { ...found, keys: [], listed: [], isLoading };
+    const found = storage && this.endedCompaction(node, storage);
+    const compaction = found && { ...found, keys: [], dropped: undefined, listed: [], isLoading };
     setBounded(this.known, id, compaction, MAX_KEPT);
 
     if (compaction?.isLoading) {
       this.waiting++;
-      this.loaded = this.loaded.then(() => this.load(id, node, compaction));
+      const pinned = userKeys(view).map((key) => `d/${key}`);
+      this.loaded = this.loaded.then(() => this.load(id, node, compaction, pinned));
     }
     return compaction;
   }
 
-  private async load(id: string, node: NodeId, compaction: Compaction): Promise<void> {
+  private async load(id: string, node: NodeId, compaction: Compaction, pinned: readonly string[]): Promise<void> {
     // The Storage view reports why a run cannot be inspected.
-    const inspect = (at: LabTime) => this.past.inspect({ kind: 'Engine', node, key: 'd/' }, at).catch(() => undefined);
-    const before = await inspect(compaction.hasEnded ? addTime(compaction.at, -1) : compaction.at);
-    const after = compaction.hasEnded && before !== undefined ? await inspect(compaction.at) : before;
+    const inspect = (at: LabTime) =>
+      this.past.inspect({ kind: 'Engine', node, key: 'd/', pinned }, at).catch(() => undefined);
+    const before = await inspect(addTime(compaction.at, -1));
+    const after = before && (await inspect(compaction.at));
     if (--this.waiting === 0) this.past.close();
 
-    const keys = excerptOf(compaction, before, after, MAX_KEYS);
+    const excerpt = excerptOf(compaction, before, after, MAX_KEYS, pinned);
     const listed = [before, after].flatMap((contents) => contents?.tables ?? []);
-    setBounded(this.known, id, { ...compaction, keys, listed, isLoading: false }, MAX_KEPT);
+    setBounded(this.known, id, { ...compaction, ...excerpt, listed, isLoading: false }, MAX_KEPT);
     this.revision++;
     for (const listener of this.listeners) listener();
   }
@@ -90,13 +92,8 @@ export class CompactionLoader {
     const all = [...(earlier ?? []), ...written];
     const inputs = lastMerge.inputs.flatMap(({ table }) => all.find((each) => each.table === table) ?? []);
     const outputs = tables.filter(({ table }) => lastMerge.outputs.includes(table));
-    return inputs.length < lastMerge.inputs.length ? undefined : { inputs, outputs, at, hasEnded: true };
+    return inputs.length < lastMerge.inputs.length ? undefined : { inputs, outputs, at };
   }
-}
-
-function runningCompaction({ merging, tables }: StorageView): Compaction | undefined {
-  const inputs = tables.filter(({ table }) => merging?.inputs.some((input) => input.table === table));
-  return merging && { inputs, outputs: [], at: merging.since, hasEnded: false };
 }
 
 const loaders = new WeakMap<ObservableLab, CompactionLoader>();

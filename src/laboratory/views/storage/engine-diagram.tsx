@@ -1,153 +1,146 @@
 // Paints one engine: its two zones, their cards, and the arrows of the operation that the headline names.
 
-import { useContext, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, useContext, useLayoutEffect } from 'react';
 import { groupBy } from '#base/collections.ts';
 import type { LabTime } from '#base/ids.ts';
 import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
+import { isClientRecord, type StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Size } from '../../browser/use-size';
+import { ignoreDoubleClick } from '../../browser/single-click';
+import { Button } from '../../components/button';
 import { useViewSelector } from '../../context/lab-context';
+import { useCanAct } from '../../context/page-context';
+import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/running-load';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { moving, useSteps } from '../picture/picture-motion';
-import { EngineCard, type EngineProps } from './engine-card';
+import { EngineCard } from './engine-card';
 import { ListedEntries } from './entry-list';
 import { FilterCard } from './filter-card';
-import { type EngineLayout, filterOf, layOutEngine } from './storage-layout';
-import { allListedEntries, type StoragePicture, withFlush, withReadSteps } from './storage-picture';
+import { withoutHiddenParts } from './shown-storage';
+import { arrowsOf } from './storage-arrows';
+import { type EngineLayout, filterOf, layOutEngine, type Vacancy } from './storage-layout';
+import type { StorageStep } from './storage-model';
+import { allListedEntries, entriesOf, type StoragePicture, withCompaction } from './storage-picture';
 import { describeEngine } from './storage-text';
 
-interface EngineDiagramProps extends EngineProps {
-  readonly room: Size;
-  /** Reports whether the picture has yet to reach the result. */
-  readonly onPlaying: (isPlaying: boolean) => void;
+export interface EngineScene extends StorageStep {
+  readonly headline: StorageHeadline;
+  /** It still has the parts that are hidden. */
+  readonly picture: StoragePicture;
   /** The time of the get or flush that the headline names. */
   readonly at: LabTime | undefined;
-  /** The step of the get that the caption describes. */
-  readonly readStep: number | undefined;
 }
 
-/** A flush has one caption, and so has a read in a lesson. Their pictures play by themselves. */
-const STEP_MS = { read: 800, flush: 1200 };
+export interface EngineControls {
+  readonly flush: () => void;
+  readonly compact: () => void;
+}
 
-const MIN_WIDTH_WITH_FREED_PX = 660;
+interface EngineDiagramProps {
+  readonly scene: EngineScene;
+  readonly omitted: readonly DiagramPart[];
+  readonly room: Size;
+  /** Undefined where the user may not operate the engine. */
+  readonly controls: EngineControls | undefined;
+  readonly onSelect: ((key: string) => void) | undefined;
+  /** Reports whether the picture has yet to reach the result. */
+  readonly onPlaying: (isPlaying: boolean) => void;
+}
 
-/** Plays the headline's read or flush step by step. Returns the picture to lay out, and the one to paint. */
-function usePlayedOperation({ picture, headline, at, readStep, room, onPlaying }: EngineDiagramProps) {
+/** A lesson has one caption for a whole read or compaction, whose picture plays by itself. */
+const STEP_MS = 850;
+
+/** Plays the scene's read or compaction step by step. Returns the picture to lay out, and the one to paint. */
+function usePlayedOperation({ scene, omitted, onPlaying }: EngineDiagramProps) {
+  const { picture, headline, at, compaction, mergeStep, readStep } = scene;
   const isGuided = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { node } = headline;
-  const { read } = picture;
-  const flushed = headline.kind === 'flushed' && picture.immutable === undefined ? headline.table : undefined;
+  const shownAt = (step: number) => withoutHiddenParts(compaction ? withCompaction(picture, compaction, step) : picture, omitted);
+  const laidOut = shownAt(Number.POSITIVE_INFINITY);
+  const { read } = laidOut;
 
-  const last = at === undefined || isBusy ? 0 : read ? read.steps.length - 1 : Number(flushed !== undefined);
-  const playsAlone = isGuided || read === undefined;
-  const played = useSteps(`${node} ${headline.kind} ${at}`, playsAlone ? last : 0, STEP_MS[read ? 'read' : 'flush']);
-  const step = playsAlone ? played : (readStep ?? last);
-  const isPlaying = step < last;
+  const last = compaction ? compaction.keys.length + 1 : Math.max(0, (read?.steps.length ?? 0) - 1);
+  const played = useSteps(`${headline.node} ${compaction?.at ?? at}`, isGuided && !isBusy ? last : 0, STEP_MS);
+  const narrated = compaction ? mergeStep : readStep?.step;
+  const step = isGuided && !isBusy ? played : (narrated ?? last);
+  const hasPassed = isGuided || readStep?.hasPassed !== false;
+  const passesMore = !hasPassed && laidOut.levels.some(({ tables }) => tables.some((each) => each.passedAfter === step));
+  const isPlaying = step < last || passesMore;
   useLayoutEffect(() => onPlaying(isPlaying), [isPlaying, onPlaying]);
 
-  // A narrow picture has no room to keep the emptied memtable.
-  const hasFlush = flushed !== undefined && (isPlaying || room.width >= MIN_WIDTH_WITH_FREED_PX);
-  const shown = hasFlush ? withFlush(picture, flushed, !isPlaying) : picture;
-  const painted = isPlaying ? withReadSteps(shown, step + 1) : shown;
-  // Both ends of a flush have room for its entries throughout, so that only the entries move.
-  const laidOut = hasFlush ? { ...picture, immutable: withFlush(picture, flushed, false).immutable } : picture;
-
-  return { laidOut, painted, isReading: isPlaying && read !== undefined };
+  if (compaction) return { laidOut, painted: shownAt(step) };
+  if (!isPlaying || read === undefined) return { laidOut, painted: laidOut };
+  const painted = { ...laidOut, read: { ...read, steps: read.steps.slice(0, step + 1) } };
+  return { laidOut, painted, progress: { step, hasPassed } };
 }
 
 export function EngineDiagram(props: EngineDiagramProps) {
+  const { scene, omitted, room, controls, onSelect } = props;
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { room, at = 0, onFollow } = props;
-  // A flush in the set-up of a lesson's step is not what the step is about.
-  const stepStart = useScreen(({ guide }) => guide?.from ?? -1);
-  const isOld = props.headline.kind === 'flushed' && at <= stepStart;
-  const headline = isOld ? ({ kind: 'unknown', node: props.headline.node } as const) : props.headline;
-
-  const { laidOut, painted: picture, isReading } = usePlayedOperation({ ...props, headline });
   const isGuided = useContext(MainDiagram);
   const showsFilters = useScreen(({ guide }) => guide?.highlighted.includes('filter') === true);
-  // A flush is about its entries, so the laboratory lists them even without Details.
-  const omitted =
-    headline.kind === 'flushed' && !isGuided ? props.omitted.filter((part) => part !== 'entries') : props.omitted;
+  // A flush in the set-up of a lesson's step is not what the step is about.
+  const stepStart = useScreen(({ guide }) => guide?.from ?? -1);
+  const isOld = scene.headline.kind === 'flushed' && (scene.at ?? 0) <= stepStart;
+  const headline = isOld ? ({ kind: 'unknown', node: scene.headline.node } as const) : scene.headline;
 
-  const fitted = useFitted(room, (within) => layOutEngine(laidOut, headline, omitted, within, showsFilters));
-  const { memory, disk, isWide, cards, levels, vacancy, turns, label } = fitted.layout;
+  const { laidOut, painted: picture, progress } = usePlayedOperation(props);
+  const options = { showsFilters, isSteady: !isGuided };
+  const fitted = useFitted(room, (within) => layOutEngine(laidOut, headline, omitted, within, options));
+  const { layout } = fitted;
+  const { arrows, turns, label } = arrowsOf(layout, laidOut, headline);
   const steps = picture.read?.steps ?? [];
-  const arrows = fitted.layout.arrows.filter((_, i) => (turns?.[i] ?? 0) <= steps.length);
-  const listed = useMemo(() => groupBy(allListedEntries(picture), ({ key }) => key), [picture]);
   const tables = picture.levels.flatMap((level) => level.tables);
-  const namesLevels = !omitted.includes('numbers') || picture.levels.length > 1;
+
+  // The button that leads on stands out.
+  const hasWrites = [picture.memtable, picture.immutable].flatMap(entriesOf).some(isClientRecord);
+  const canMerge = !hasWrites && tables.length > 1 && !picture.merge;
+  const flush = controls && <EngineButton label="Flush now" isNext={hasWrites} onPress={controls.flush} />;
+  const compact = controls && <EngineButton label="Compact now" isNext={canMerge} onPress={controls.compact} />;
+
+  const cardsIn = (zone: 'memory' | 'disk') =>
+    layout.cards
+      .filter(({ place }) => (typeof place === 'number' || place === 'log') === (zone === 'disk'))
+      .map((placed) => {
+        const table = tables.find((each) => filterOf(each.table) === placed.place);
+        if (table === undefined)
+          return <EngineCard key={placed.place} {...{ picture, headline, omitted, onSelect, placed, progress }} button={flush} />;
+
+        const step = steps.find(({ place }) => place === table.table);
+        const isPassed = picture.read !== undefined && progress === undefined;
+        return <FilterCard key={placed.place} {...{ placed, step, table, isPassed }} hasBits={!omitted.includes('bloom')} />;
+      });
 
   return (
-    <ListedEntries value={listed}>
+    <ListedEntries value={groupBy(allListedEntries(laidOut), ({ key }) => key)}>
       <Picture
         fitted={fitted}
         isStill={isBusy}
         role="group"
-        aria-label={describeEngine(headline.node, picture, fitted.layout)}
+        aria-label={describeEngine(headline.node, picture, layout)}
         className={isGuided ? '' : 'mt-0'}
       >
-        {memory && (
-          <div
-            {...moving('memory')}
-            aria-hidden
-            style={inBox(memory)}
-            className="rounded-[0.7em] bg-accent-soft px-3.5 py-2.5"
-          >
-            <p className="font-bold">Memory</p>
-            <p className={`text-xs whitespace-normal text-ink-2 ${isWide ? '' : 'w-18'}`}>lost in a crash</p>
-          </div>
-        )}
-        {disk && (
+        <MemoryZone layout={layout} />
+        {cardsIn('memory')}
+        <DiskZone {...{ layout, omitted }} tables={tables.length} button={compact} />
+        {cardsIn('disk')}
+        {layout.vacancies.map(({ awaits, box }) => (
           <p
-            {...moving('disk')}
-            aria-hidden
-            data-part={omitted.includes('disk') ? undefined : 'disk'}
-            style={inBox(disk)}
-            className="rounded-[0.7em] bg-(--group) px-3.5 py-0.5"
+            key={awaits}
+            style={inBox(box)}
+            className="grid place-content-center rounded-[0.6em] border border-dashed border-field-line px-4 text-center text-sm whitespace-normal text-ink-2"
           >
-            <b>Disk</b> {isWide && <span className="text-xs text-ink-2">survives a crash</span>}
+            {vacancyText(awaits, tables.length, controls !== undefined)}
           </p>
-        )}
-        {vacancy && (
-          <p
-            style={inBox(vacancy)}
-            className="grid place-content-center rounded-[0.6em] border border-dashed border-field-line text-sm text-ink-2"
-          >
-            no SSTables yet
-          </p>
-        )}
-        {levels.map((row) => (
-          <LevelName key={row.level.level} {...row} isNamed={namesLevels} />
         ))}
-        {cards.map((placed) => {
-          const filtered = tables.find(({ table }) => filterOf(table) === placed.place);
-          if (filtered === undefined)
-            return (
-              <EngineCard
-                key={placed.place}
-                {...{ picture, headline, omitted, onFollow, placed, isReading }}
-                namesLevel={!isWide && namesLevels}
-              />
-            );
-
-          const step = steps.find(({ place }) => place === filtered.table);
-          return (
-            <FilterCard
-              key={placed.place}
-              {...{ placed, step }}
-              isPassed={picture.read !== undefined && !isReading}
-              table={filtered}
-              hasBits={!omitted.includes('bloom')}
-            />
-          );
-        })}
-        <Lines size={fitted.layout}>
-          {arrows.map((points) => (
-            <Arrow key={JSON.stringify(points)} data-arrow="" points={points} colour="var(--accent)" />
-          ))}
+        <Lines size={layout}>
+          {arrows
+            .filter((_, i) => (turns?.[i] ?? 0) <= steps.length)
+            .map((points) => (
+              <Arrow key={JSON.stringify(points)} data-arrow="" points={points} colour="var(--accent)" />
+            ))}
         </Lines>
         {label && (
           <b
@@ -166,26 +159,73 @@ export function EngineDiagram(props: EngineDiagramProps) {
   );
 }
 
-function LevelName({
-  level: { level, tables },
-  shown,
-  box,
-  isNamed,
-}: EngineLayout['levels'][number] & { readonly isNamed: boolean }) {
+function vacancyText(awaits: Vacancy['awaits'], tables: number, isOperated: boolean): string {
+  if (!isOperated) return awaits === 'first' ? 'No SSTables yet' : '';
+
+  switch (awaits) {
+    case 'first':
+      return 'No SSTables yet. “Flush now” writes the memtable here, as a sorted file.';
+    case 'second':
+      return 'Overwrite or delete a key, and flush again for another SSTable.';
+    case 'merged':
+      return tables < 2 ? 'A compaction merges SSTables here.' : 'Get a key to see which files it skips. “Compact now” merges them here.';
+    default:
+      return 'The next flush writes its SSTable here.';
+  }
+}
+
+function EngineButton({ label, isNext, onPress }: { readonly label: string; readonly isNext: boolean; readonly onPress: () => void }) {
   return (
-    <p
-      {...moving(`level ${level}`)}
-      role="img"
-      aria-label={`Level ${level}: ${tables.map(({ title }) => title).join(', ')}`}
-      aria-hidden={!isNamed}
-      data-part={`level:${level}`}
-      style={inBox(box)}
-      className="pt-2 text-xs text-ink-2"
+    <Button
+      data-controls=""
+      look={isNext ? 'primary' : 'plain'}
+      disabled={!useCanAct()}
+      onClick={ignoreDoubleClick(onPress)}
+      className={`relative z-1 h-7.5! min-h-0! text-sm font-medium ${isNext ? '' : 'border-field-line!'}`}
     >
-      {isNamed && <b className="block text-sm text-ink">Level {level}</b>}
-      {(isNamed || tables.length > 1) && (level === 0 ? 'newest' : 'older')}
-      {shown < tables.length && <span className="block">{`${shown} of ${tables.length}`}</span>}
-    </p>
+      {label}
+    </Button>
+  );
+}
+
+function MemoryZone({ layout: { memory, isWide } }: { readonly layout: EngineLayout }) {
+  return (
+    memory && (
+      <p {...moving('memory')} aria-hidden style={inBox(memory)} className="rounded-[0.7em] bg-accent-soft px-3.5 py-1">
+        <b>Memory</b> <span className={`text-xs text-ink-2 ${isWide ? 'block' : ''}`}>lost in a crash</span>
+      </p>
+    )
+  );
+}
+
+interface DiskZoneProps {
+  readonly layout: EngineLayout;
+  readonly omitted: readonly DiagramPart[];
+  readonly tables: number;
+  readonly button: ReactNode;
+}
+
+function DiskZone({ layout: { disk, isWide, cards }, omitted, tables, button }: DiskZoneProps) {
+  const drawn = cards.filter(({ place }) => typeof place === 'number').length;
+  return (
+    disk && (
+      <div
+        {...moving('disk')}
+        data-part={omitted.includes('disk') ? undefined : 'disk'}
+        style={inBox(disk)}
+        className="rounded-[0.7em] bg-(--group) pr-4.75 pl-3.5"
+      >
+        <div className={`flex items-center gap-3 ${button ? 'h-10.5' : 'h-7.5'}`}>
+          <p aria-hidden className="mr-auto">
+            <b>Disk</b> {isWide && <span className="text-xs text-ink-2">survives a crash</span>}
+          </p>
+          {drawn < tables && !omitted.includes('disk') && (
+            <span className="relative z-1 bg-(--group) text-xs text-ink-2">{`${drawn} of ${tables} SSTables`}</span>
+          )}
+          {button}
+        </div>
+      </div>
+    )
   );
 }
 
@@ -195,7 +235,7 @@ const TERMS: readonly (readonly [term: string, meaning: string, applies: (entry:
     'a newer entry of the key exists, so reads ignore this one. Compaction drops it from an SSTable; a log is discarded after its flush.',
     ({ isShadowed }) => isShadowed === true,
   ],
-  ['Client tombstone', 'a client’s delete, stored and replicated like any other version.', isClientTombstone],
+  ['Tombstone', 'a client’s delete, stored and replicated like any other version.', isClientTombstone],
   [
     'Engine tombstone',
     'this node removed the record; it hides older entries until compaction.',

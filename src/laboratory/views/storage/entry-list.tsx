@@ -1,41 +1,49 @@
-// Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
+// Lists the entries of a log, memtable or SSTable as rows, each with a note on what becomes of it.
 
-import { createContext, useContext, useState } from 'react';
-import type { SiblingSummary } from '#simulator/trace/events/event.ts';
+import { createContext, type ReactNode, useContext, useState } from 'react';
+import { versionId } from '#simulator/trace/events/causality.ts';
 import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
+import { entriesText } from '#simulator/trace/headlines/storage-headline.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
-import type { Values } from '#simulator/trace/text/value-label.ts';
-import { listedLabel } from '#simulator/trace/text/version-names.ts';
+import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import type { Unlisted } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
-import { useViewSelector } from '../../context/lab-context';
+import { useLab, useViewSelector } from '../../context/lab-context';
+import { units } from '../picture/picture';
+import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import type { Card } from './storage-picture';
+import { valueText } from '../picture/value-text';
+import type { PlacedCard } from './storage-layout';
+import { type Card, chooseEntries, entryCount, type StoragePicture, type TableCard } from './storage-picture';
+import { DROP_NOTES, graceLeftMs, tombstoneNotes } from './storage-text';
 
-export interface EntryListProps {
-  readonly listing: Card['listing'];
-  /** The lines available, including the "+ N more" line. An expanded list scrolls. */
-  readonly lines: number;
-  /** The card's width, in a picture's units. */
-  readonly width: number;
-  readonly focus: string | undefined;
-  /** True for a write-ahead log, which lists its newest entries. */
-  readonly isLog?: boolean;
-  /** Whether the displayed read found the `focus` key in this list. */
-  readonly isFound?: boolean;
-  readonly onFollow: (key: string) => void;
+interface EntryListProps {
+  readonly card: Card | TableCard;
+  readonly placed: PlacedCard;
+  readonly picture: StoragePicture;
+  /** If set, only this record key's entry is listed. */
+  readonly only: string | undefined;
+  /** What an empty card says. */
+  readonly emptyText: string;
+  /** Whether the displayed read found its key in this list. */
+  readonly isFound: boolean;
+  /** Undefined where a row cannot be selected. */
+  readonly onSelect: ((key: string) => void) | undefined;
 }
 
 /** The entries of all cards by record key. Keys and values are shortened against them. */
 export const ListedEntries = createContext<ReadonlyMap<string, readonly Entry[]>>(new Map());
 
 const KEY_CHARACTERS = 18;
-/** A narrower card has no room to count the entries before and after its list separately. */
-const MIN_TWO_COUNTS_WIDTH = 200;
+const ROW_FONT = 16;
+/** The paddings and gaps of a card, and of a row. */
+const PADDING = { card: 20, row: 36 };
+/** A note leaves a value at least this much. */
+const MIN_VALUE_WIDTH = 90;
 
 const UNLISTED: Readonly<Record<Unlisted['unlisted'], string>> = {
   'over-limit': 'Not listed: too much data to inspect',
@@ -43,9 +51,12 @@ const UNLISTED: Readonly<Record<Unlisted['unlisted'], string>> = {
   unreadable: 'Unreadable',
 };
 
-export function EntryList({ listing, lines, width, focus, isLog = false, isFound = false, onFollow }: EntryListProps) {
+export function EntryList({ card, placed, picture, only, emptyText, isFound, onSelect }: EntryListProps) {
   const [isExpanded, setExpanded] = useState(false);
-  if (listing === undefined) return null;
+  const listed = useContext(ListedEntries);
+  const { listing } = card;
+  const quiet = 'text-sm leading-7 whitespace-normal text-ink-2';
+  if (listing === undefined) return <p className={quiet}>{card.entries ? entriesText(card.entries) : card.size}</p>;
   if ('unlisted' in listing) {
     return (
       <p
@@ -57,156 +68,204 @@ export function EntryList({ listing, lines, width, focus, isLog = false, isFound
     );
   }
 
-  const { entries, total, hasEarlier, hasLater } = listing;
-  if (entries.length === 0) return <p className="text-xs text-ink-2">Empty</p>;
-  const isPartial = hasEarlier || hasLater;
-  const fitting = Math.min(entries.length, entries.length <= lines && !isPartial ? lines : lines - 1);
-  const count = isExpanded ? entries.length : fitting;
-  const first = isLog ? entries.length - count : firstVisibleEntryIndex(entries, focus, count);
-  const shown = entries.slice(first, first + count);
-  const rest = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
-  const startsMidway = !isLog && !isPartial && first > 0 && width >= MIN_TWO_COUNTS_WIDTH;
-  const after = entries.length - first - count;
-  const omitted = startsMidway ? `${first} before${after > 0 ? `, ${after} after` : ''}` : rest;
+  const { place, lines, columns, box } = placed;
+  const count = entryCount(card);
+  const isPartial = only === undefined && (listing.hasEarlier || listing.hasLater);
+  const entries = only === undefined ? listing.entries : listing.entries.filter(({ key }) => key === only).slice(-1);
+  if (entries.length === 0) return <p className={quiet}>{count ? entriesText(count) : isPartial ? '' : emptyText}</p>;
+
+  const cells = lines * columns;
+  const fitting = entries.length <= cells && !isPartial ? entries.length : Math.max(1, cells - 1);
+  const shown = isExpanded ? entries : chooseEntries(entries, fitting, picture, place === 'log');
+  const rest =
+    count === undefined || count <= shown.length ? '+ more' : `+ ${(count - shown.length).toLocaleString('en')} more`;
+
+  const width = (box.width - PADDING.card) / columns;
+  const keys = Array.from(listed.keys(), recordKeyLabel);
+  const characters = Math.min(2 * KEY_CHARACTERS, Math.max(8, Math.floor(width / ROW_FONT)));
+  const names = shown.map(({ key }) =>
+    shortKey(recordKeyLabel(key), keys, key.startsWith('d/') ? characters : 2 * KEY_CHARACTERS),
+  );
+  const keyWidth = Math.min(0.55 * width, Math.max(...names.map(({ text }) => estimateWidth(text, ROW_FONT))));
 
   return (
-    <div className={`-mx-1 min-h-0 text-xs leading-5.25 ${isExpanded ? 'overflow-y-auto' : ''}`}>
-      <ul>
-        {shown.map((entry, i) => (
-          <EntryRow
-            key={entry.sequence + entry.key}
-            entry={entry}
-            isLog={isLog}
-            turn={i}
-            look={entry.key !== focus ? '' : isFound && !entry.isShadowed ? 'bg-ok/15 font-semibold' : 'bg-accent/10'}
-            onFollow={onFollow}
-          />
-        ))}
-      </ul>
-      <p className="flex gap-2 px-1 text-ink-2">
-        {count < entries.length ? (
-          <Button look="link" onClick={() => setExpanded(true)}>
-            + {omitted}
-          </Button>
-        ) : (
-          isPartial && `+ ${omitted}`
-        )}
-        {count > fitting && (
-          <Button look="link" onClick={() => setExpanded(false)}>
-            Show fewer
-          </Button>
-        )}
-      </p>
-    </div>
+    <ul
+      style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+      className={`-mx-0.5 grid min-h-0 content-start gap-x-1 text-sm ${isExpanded ? 'overflow-y-auto' : ''}`}
+    >
+      {shown.map((entry, i) => (
+        <EntryRow
+          key={entry.sequence + entry.key}
+          {...{ entry, card, place, picture, isFound, keyWidth, onSelect }}
+          room={width - keyWidth - PADDING.row}
+          turn={i / 3}
+        >
+          {names[i] && <MarkedText short={names[i]} />}
+        </EntryRow>
+      ))}
+      {(isPartial || shown.length < entries.length || isExpanded) && cells > 1 && (
+        <li className="flex h-7 items-center gap-2 px-1 text-xs text-ink-2">
+          {shown.length === entries.length && isPartial && <span>{rest}</span>}
+          {entries.length > fitting && (
+            <Button look="link" className="min-h-0!" onClick={() => setExpanded(!isExpanded)}>
+              {isExpanded ? 'Show fewer' : rest}
+            </Button>
+          )}
+        </li>
+      )}
+    </ul>
   );
 }
 
-function firstVisibleEntryIndex(entries: readonly Entry[], focus: string | undefined, count: number): number {
-  const next = entries.findIndex(({ key }) => key >= (focus ?? ''));
-  const centre = next < 0 ? entries.length : next;
-  const before = focus === 'd/' ? 0 : Math.floor(count / 2);
-  return Math.max(0, Math.min(entries.length - count, centre - before));
-}
+const LOOKS = {
+  current: { row: 'border-line-strong bg-raised', note: 'text-ink-2' },
+  selected: { row: 'border-accent bg-accent-soft', note: 'text-ink-2' },
+  found: { row: 'border-ok bg-ok-soft', note: 'text-ok' },
+  tombstone: { row: 'border-warn bg-warn-soft', note: 'text-warn' },
+  outdated: { row: 'border-dashed border-field-line text-ink-2', note: 'font-normal text-ink-2' },
+  dropped: { row: 'border-dashed border-bad bg-bad-soft', note: 'text-bad' },
+} as const;
 
-interface EntryRowProps {
+interface EntryRowProps extends Pick<EntryListProps, 'card' | 'picture' | 'isFound' | 'onSelect'> {
   readonly entry: Entry;
-  readonly isLog: boolean;
-  /** Its place in the list. */
+  readonly place: PlacedCard['place'];
+  readonly keyWidth: number;
+  /** The width for the value and the note. */
+  readonly room: number;
+  /** Rows that move together set out one after another. */
   readonly turn: number;
-  readonly look: string;
-  readonly onFollow: (key: string) => void;
+  /** The key's name. */
+  readonly children: ReactNode;
 }
 
-// Clicking a row shows a read of its key. Keyboard and touch users can do the same through the key input field.
-function EntryRow({ entry, isLog, turn, look, onFollow }: EntryRowProps) {
+/** Returns how a row looks, and the wordings of its note, longest first. */
+function useRowState({ entry, card, place, picture: { merge, focus }, isFound }: EntryRowProps) {
+  const { tombstoneGraceMs, tombstoneReap } = useLab().config;
+  const isKey = clientKeyOfRecord(entry.key) !== undefined;
+  const stays = isKey && isClientTombstone(entry);
+  const leftSeconds = useViewSelector(({ view, at }) =>
+    stays ? Math.ceil(graceLeftMs(entry, view, at, tombstoneGraceMs) / 1000) : 0,
+  );
+
+  const isInput = 'role' in card && card.role === 'input';
+  const fate = isInput ? merge?.fates.get(entry.sequence) : undefined;
+  if (fate === 'kept') return { look: LOOKS.outdated, notes: ['newest: kept', 'kept'], fate };
+  if (fate !== undefined) return { look: LOOKS.dropped, notes: DROP_NOTES[fate], fate };
+  if (entry.isShadowed)
+    return { look: LOOKS.outdated, notes: place === 'log' ? [] : ['shadowed by a newer entry', 'shadowed'] };
+
+  const hasNote = place !== 'log' && !isInput;
+  if (stays) return { look: LOOKS.tombstone, notes: hasNote ? tombstoneNotes(1000 * leftSeconds, tombstoneReap) : [] };
+  if (entry.value === undefined) {
+    const notes = isKey && hasNote ? ['purged: the next compaction removes the key', 'purged'] : [];
+    return { look: LOOKS.outdated, notes };
+  }
+  if (entry.key !== focus) return { look: LOOKS.current, notes: [] };
+  return { look: isFound ? LOOKS.found : LOOKS.selected, notes: [] };
+}
+
+function EntryRow(props: EntryRowProps) {
+  const { entry, card, place, picture, keyWidth, room, turn, onSelect, children } = props;
+  const { look, notes, fate } = useRowState(props);
   const name = recordKeyLabel(entry.key);
   const key = clientKeyOfRecord(entry.key);
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
-  const listed = useContext(ListedEntries);
-  const others = (listed.get(entry.key) ?? []).flatMap(({ value }) => value?.siblings.map((one) => one.value) ?? []);
-  const keys = name.length > KEY_CHARACTERS ? Array.from(listed.keys(), recordKeyLabel) : [];
-  // An entry keeps its id when a flush moves it from a memtable to a table.
+  const isFocus = entry.key === picture.focus;
+
+  const word = describeRecord(entry);
+  const valueWidth = estimateWidth(word ?? entry.value?.siblings[0]?.value?.preview ?? '', ROW_FONT);
+  const noteRoom = room - Math.min(valueWidth, fate === undefined || word ? MIN_VALUE_WIDTH : MIN_VALUE_WIDTH / 3);
+  const note = notes.find((text) => estimateWidth(text, FONT.small) <= noteRoom);
+  const isDropped = fate !== undefined && fate !== 'kept';
+
+  // An entry keeps its id when a flush or a compaction moves it. It leaves a copy in the compaction's input.
   const id = `${entry.key} ${entry.sequence}`;
-  const description = describeRecord(entry);
-  const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';
-  const tone = isTombstone ? 'italic' : 'text-ink-2';
+  const motion =
+    place === 'log' || fate === 'kept' ? moving(`${place} ${id}`) : moving(id, { turn: picture.merge ? 0 : turn });
+  const isOutput = 'role' in card && card.role === 'output';
+  const isMerging = entry.key === picture.merge?.current && typeof place === 'number';
+  const keyClass = `shrink-0 truncate text-left ${key === undefined ? 'text-ink-2' : 'font-semibold'}`;
+  const keyStyle = { width: units(keyWidth) };
 
   return (
     <li
-      {...moving(isLog ? `logged ${id}` : id, isLog ? {} : { turn })}
+      {...motion}
       data-entry={entry.key}
-      data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}
-      className={`@container relative flex gap-[0.67em] rounded-sm px-1 ${look}`}
+      data-fate={isDropped ? 'dropped' : isOutput ? 'kept' : undefined}
+      data-part={`entry${isTombstone ? ' tombstone' : ''}${isFocus ? ' key' : ''}`}
+      title={notes[0]}
+      className={`relative mb-0.75 flex h-6.25 items-center gap-2 rounded-[0.4em] border px-1.5 ${look.row} ${isMerging ? 'ring-2 ring-ink' : ''}`}
     >
-      <button
-        type="button"
-        tabIndex={-1}
-        disabled={key === undefined}
-        title={`${name} (sequence number ${entry.sequence})`}
-        onClick={() => key !== undefined && onFollow(key)}
-        className="flex min-h-0! max-w-2/3 min-w-[3em]! shrink-0 rounded-sm text-left not-disabled:hover:bg-raised pointer-coarse:pointer-events-none"
-      >
-        <span
+      {key !== undefined && onSelect ? (
+        <button
+          type="button"
           translate="no"
-          className={`truncate ${key === undefined ? 'text-ink-2' : 'text-sm leading-5.25 font-semibold'} ${struck}`}
+          title={`Select ${name}`}
+          onClick={() => onSelect(key)}
+          style={keyStyle}
+          className={`${keyClass} h-7 min-h-0! min-w-6! rounded-sm hover:underline`}
         >
-          {key === undefined ? name : <MarkedText short={shortKey(name, keys, KEY_CHARACTERS)} />}
+          {children}
+        </button>
+      ) : (
+        <span translate="no" title={name} style={keyStyle} className={keyClass}>
+          {children}
         </span>
-      </button>
-      <span className={`min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}>
-        {description ?? (
-          <ValueButton
-            name={key ?? hintOfRecord(entry.key)?.key ?? name}
-            version={entry.value?.siblings[0] ?? {}}
-            tabIndex={-1}
-            others={others}
-          />
+      )}{' '}
+      <span className={`flex min-w-0 flex-1 ${isDropped ? 'line-through' : ''}`}>
+        {word === undefined ? (
+          <EntryValue entry={entry} width={room - (note ? estimateWidth(note, FONT.small) : 0)} />
+        ) : (
+          <i className="truncate pr-0.5">{word}</i>
         )}
-      </span>
-      {entry.isShadowed && <span className="ml-auto text-ink-2 italic @max-[17em]:sr-only">shadowed</span>}
+      </span>{' '}
+      {notes.length > 0 && (
+        <span className={note ? `shrink-0 text-xs font-semibold ${look.note}` : 'sr-only'}>{note ?? notes[0]}</span>
+      )}
     </li>
   );
 }
 
-/** Returns undefined for a record with exactly one value. */
+/** Returns undefined for a record with values. */
 function describeRecord(entry: Entry): string | undefined {
-  if (entry.value === undefined) return 'engine tombstone';
-  if (isClientTombstone(entry)) return 'client tombstone';
-  const { versions, bytes } = entry.value;
-  if (versions === 0) return `${bytes} B`;
-  return versions === 1 ? undefined : `${versions} siblings`;
+  if (entry.value === undefined) return clientKeyOfRecord(entry.key) === undefined ? 'deleted' : 'engine tombstone';
+  if (isClientTombstone(entry)) return 'tombstone';
+  return entry.value.versions === 0 ? `${entry.value.bytes} B` : undefined;
 }
 
-interface ValueButtonProps {
-  /** The value's key. */
-  readonly name: string;
-  readonly version: Partial<SiblingSummary>;
-  /** The key's values that are shown nearby. The trace may lack them. */
-  readonly others: Values;
-  readonly tabIndex?: number;
-}
-
-function ValueButton({ name, version, others, tabIndex }: ValueButtonProps) {
-  const { value } = version;
+/** A value that is shortened is a button, which shows the whole. */
+function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: number }) {
+  const name = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key ?? entry.key;
   const history = useViewSelector(({ view }) => view.versions.get(name));
-  const label = listedLabel(history, version, others);
-  if (value === undefined) return label.text;
+  const nearby = useContext(ListedEntries).get(entry.key) ?? [];
+  const others = nearby.flatMap(({ value }) => value?.siblings.map((one) => one.value) ?? []);
+  const { siblings = [], versions = 0 } = entry.value ?? {};
+
+  const line = { width: width / siblings.length, fontSize: ROW_FONT };
+  const values = siblings.map((sibling) => valueText(history, sibling, line, others)).join(' | ');
+  const fits = estimateWidth(values, ROW_FONT) <= width && versions === siblings.length;
+  const text = fits || versions === 1 ? values : `${versions} siblings`;
+  const label = (
+    <span translate="no" title={text} className="block truncate">
+      {text}
+    </span>
+  );
+  if (fits && siblings.every((sibling) => versionLabel(history, sibling, others).isWhole)) return label;
+
   return (
     <Popover
       label="Whole value"
-      className="max-w-[min(28rem,calc(100vw-1rem))] p-2.5"
+      className="max-h-80 max-w-[min(28rem,calc(100vw-1rem))] space-y-2 overflow-auto p-2.5"
       trigger={
         <button
           type="button"
-          title="Show the whole value"
-          tabIndex={tabIndex}
-          className="min-h-0! max-w-full min-w-0! truncate rounded-sm text-left align-bottom [text-decoration:inherit] hover:bg-raised"
+          className="h-7 min-h-0! min-w-0! rounded-sm text-left [text-decoration:inherit] hover:underline"
         >
-          <span translate="no">{[label.name, label.text].filter(Boolean).join(' ')}</span>
+          {label}
         </button>
       }
     >
-      {() => <WholeValue name={name} value={value} />}
+      {() => siblings.map(({ dot, value }) => <WholeValue key={versionId(dot)} name={name} value={value} />)}
     </Popover>
   );
 }

@@ -71,9 +71,9 @@ function withoutHiddenEntries<Kind extends Card>(card: Kind, focus: string | und
   const totalWith = ({ length }: readonly Entry[]) => listing.total && listing.total - listing.entries.length + length;
   if (shows('metadata')) return { ...card, listing: { ...listing, entries: all, total: totalWith(all) } };
 
-  // Hints sort after all keys, so among them they would look out of order.
+  // Hints sort after all keys, so among them they would look out of order. A compaction's captions name them.
   const keys = all.filter(({ key }) => clientKeyOfRecord(key) !== undefined);
-  const entries = 'largest' in card && keys.length > 0 ? keys : all.filter(isClientRecord);
+  const entries = 'largest' in card && !('role' in card) && keys.length > 0 ? keys : all.filter(isClientRecord);
   const total = totalWith(entries);
   const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
   return {

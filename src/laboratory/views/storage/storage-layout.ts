@@ -1,12 +1,12 @@
-// Lays out one engine: memory above disk, a row of SSTables for each level, and the arrows of one operation.
+// Lays out one engine: memory above disk, and the log beside a row of SSTables for each level.
 
 import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Size } from '../../browser/use-size';
 import type { DiagramPart } from '../../guidance/parts';
-import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
-import { clamp, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
-import { bottomOf, estimateWidth, FONT, type PictureLayout, rightOf } from '../picture/picture-layout';
+import type { Box } from '../picture/geometry/label-placement';
+import { clamp } from '../picture/geometry/ring-geometry';
+import { bottomOf, type PictureLayout, rightOf } from '../picture/picture-layout';
 import { type Card, entriesOf, type Level, type StoragePicture, type TableCard } from './storage-picture';
 
 /** A table's Bloom filter is a card of its own, because the engine keeps it in memory. */
@@ -15,270 +15,300 @@ export type Place = ReadStep['place'] | 'log' | `filter ${number}`;
 export const filterOf = (table: number): Place => `filter ${table}`;
 
 /** Whether the step asked a table's Bloom filter. */
-const hasFilter = ({ place, outcome }: ReadStep): boolean =>
+export const hasFilter = ({ place, outcome }: ReadStep): boolean =>
   typeof place === 'number' && (outcome === 'filtered' || outcome === 'false-positive' || outcome === 'found');
 
-export interface PlacedCard {
+/** The cells in which a card lists its entries. */
+export interface Grid {
+  readonly lines: number;
+  readonly columns: number;
+}
+
+export interface PlacedCard extends Grid {
   readonly place: Place;
   readonly box: Box;
   /** Counted from the top. The log beside the levels is in the first of their rows. */
   readonly row: number;
-  /** How many lines of entries it has. With 0, it shows only the key in question. */
-  readonly lines: number;
+}
+
+/** The place of an SSTable to come: the first, the second, a compaction's output, or a flush above older levels. */
+export interface Vacancy {
+  readonly awaits: 'first' | 'second' | 'merged' | 'next';
+  readonly box: Box;
 }
 
 export interface EngineLayout extends PictureLayout {
   readonly memory: Box | undefined;
   readonly disk: Box | undefined;
-  /** A narrow picture has short zone names, and names the levels in their cards. */
+  /** A narrow picture has the zones' names above their cards, and the log below the tables. */
   readonly isWide: boolean;
   readonly cards: readonly PlacedCard[];
-  readonly levels: readonly { readonly level: Level; readonly shown: number; readonly box: Box }[];
-  /** Where the SSTables will be, while there are none. */
-  readonly vacancy: Box | undefined;
-  readonly arrows: readonly (readonly Point[])[];
-  /** For each arrow of a read, the number of its steps after which the arrow is drawn. */
-  readonly turns?: readonly number[];
-  /** The name of the arrows' operation. */
-  readonly label: { readonly text: string; readonly box: Box } | undefined;
+  readonly vacancies: readonly Vacancy[];
 }
 
-/** The heights of a card's parts. */
-export const CARD = { frame: 12, title: 26, line: 21, slot: 34, range: 10, bloom: 60 } as const;
-/** The lines that explain a step of a read. */
-const REASON_LINES = 2;
-/** The most that a row grows to fill the room. */
-const MAX_STRETCH = 44;
+export interface LayoutOptions {
+  /** Whether the tables' Bloom filters are drawn even without a read. */
+  readonly showsFilters?: boolean;
+  /** The zones fill the room and keep their sizes, whatever they hold. A lesson's are only as large as their contents. */
+  readonly isSteady?: boolean;
+}
+
+/** The heights of a card's parts. A memtable's title has room for a button. */
+export const CARD = { frame: 8, title: 28, tallTitle: 36, line: 21, row: 28, slot: 34, range: 10, bloom: 60 } as const;
+/** A narrower table has its key range below its title, and needs two lines for a read's verdict. */
+export const ROOMY_WIDTH = 370;
 const WIDTH = {
   wide: 660,
-  level: 84,
-  log: 184,
-  plain: 160,
-  listing: 205,
+  log: 190,
+  /** Of a card, and of a cell in its grid. */
+  least: 150,
+  /** Of a cell that has room for a note beside its key and value. */
+  noted: 250,
   filter: 140,
   explainedFilter: 215,
-  passedMemtable: 190,
-  table: 290,
-  memtable: 420,
-  /** Between the zone's name and the memtable. */
-  label: 125,
+  passedMemtable: 250,
 } as const;
 const MAX_UNASKED_FILTERS = 3;
-const ZONE = { padding: 10, gap: 12, heading: 34 } as const;
-const GAP = { column: 22, row: 34 } as const;
-/** An arrow turns this far below a card, in the gap between two rows. */
-const TURN_BELOW = 15;
-/** An arrow that skips cards passes between the first row and the buttons above the picture. */
-const TURN_ABOVE = 13;
+const ZONE = { padding: 8, gap: 8, heading: 30, buttonHeading: 42 } as const;
+export const GAP = { column: 22, row: 24 } as const;
 /** `enough` lines show that a new SSTable is sorted. */
-const LINES = { least: 2, enough: 5, most: 8 } as const;
+const LINES = { least: 2, enough: 5, most: 10 } as const;
+/** A steady memtable has a third line from this height of the room on. */
+const TALL_ROOM = 520;
+const VACANCY = { least: 48, most: 150 } as const;
 
 export function layOutEngine(
   picture: StoragePicture,
   headline: StorageHeadline,
   omitted: readonly DiagramPart[],
   room: Size,
-  showsFilters = false,
+  options: LayoutOptions = {},
 ): EngineLayout {
-  const request = { picture, headline, omitted, room, showsFilters, lines: LINES.most as number, stretch: 0 };
+  const request = { picture, headline, omitted, room, ...options, lines: LINES.most as number };
+  // A narrow picture scrolls anyway, so fewer lines would gain nothing.
+  const least = options.isSteady && room.width < WIDTH.wide ? LINES.enough - 1 : LINES.least;
   let layout = arrange(request);
-  while (layout.height > room.height && request.lines > LINES.least) {
+  while (layout.height > room.height + 0.5 && request.lines > least) {
     request.lines--;
     layout = arrange(request);
   }
 
-  const rows = new Set(layout.cards.map(({ row }) => row)).size;
-  const stretch = Math.floor(Math.min(MAX_STRETCH, (room.height - layout.height) / rows));
-  if (stretch > 0 && layout.isWide && omitted.includes('entries')) layout = arrange({ ...request, stretch });
-
-  return { ...layout, ...arrowsOf(layout, picture, headline) };
+  return layout;
 }
 
-interface Request {
+interface Request extends LayoutOptions {
   readonly picture: StoragePicture;
   readonly headline: StorageHeadline;
   readonly omitted: readonly DiagramPart[];
   readonly room: Size;
-  /** Whether the tables' Bloom filters are drawn even without a read. */
-  readonly showsFilters: boolean;
   /** The most lines of entries in a card. */
   readonly lines: number;
-  /** The height that each row gets beyond what it needs. */
-  readonly stretch: number;
 }
 
-type Arrangement = Omit<EngineLayout, 'arrows' | 'turns' | 'label'>;
+/** Whether the card lists its entries. Otherwise it has only that of the key in question. */
+export const listsEntries = (card: Card | TableCard | undefined, omitted: readonly DiagramPart[]): boolean =>
+  (card !== undefined && 'role' in card) ||
+  !(omitted.includes('entries') || (card !== undefined && 'table' in card && omitted.includes('table-entries')));
 
-/** Returns the columns of the picture. */
-function columnsOf({ picture, omitted, room }: Request, levels: readonly Level[]) {
+/** Returns the area of the tables, and how many fit side by side. */
+function columnsOf({ picture, omitted, room }: Request) {
   const isWide = room.width >= WIDTH.wide;
-  const listsEntries = !omitted.includes('entries');
-  const detailedLog = levels.length === 0 ? 0.45 * room.width : WIDTH.listing + 30;
-  // Beside the place of the tables, a plain log keeps its width through a put, a flush and a get.
-  const logWidth =
-    !listsEntries || (omitted.includes('metadata') && !omitted.includes('disk')) ? WIDTH.log : detailedLog;
-  const beside = (omitted.includes('log') ? 0 : logWidth + ZONE.gap) + (levels.length === 0 ? 0 : WIDTH.level);
-  const left = ZONE.padding + (isWide ? beside : 4);
-  const width = room.width - ZONE.padding - left;
+  const isLogAlone = omitted.includes('disk');
+  const left = ZONE.padding + (isWide && !omitted.includes('log') && !isLogAlone ? WIDTH.log + ZONE.gap : 0);
+  const width = room.width - ZONE.padding - left - (isWide ? 0 : 4);
 
-  const hasDetails = listsEntries && !omitted.includes('table-entries');
-  const least = hasDetails && isWide ? WIDTH.listing : WIDTH.plain;
-  const longest = Math.max(1, ...levels.map(({ tables }) => tables.length));
-  const count = clamp(Math.floor((width + GAP.column) / (least + GAP.column)), 1, longest);
-  const cardWidth = Math.min(isWide ? WIDTH.table : width, (width + GAP.column) / count - GAP.column);
-
-  const isCrowded = count < Math.min(longest, picture.read ? 3 : 4) && isWide;
-  return { isWide, logWidth, left, width, count, cardWidth, isCrowded };
+  const least = !isWide && picture.merge ? WIDTH.noted : WIDTH.least + (isWide ? 20 : 0);
+  const count = Math.max(1, Math.floor((width + GAP.column) / (least + GAP.column)));
+  return { isWide, left, width, count };
 }
 
-/** Returns the lines of entries and the height that the tallest of these cards needs. */
-function rowSize(
-  { picture: { read }, headline, omitted, lines, stretch }: Request,
-  cards: readonly (Card | TableCard | undefined)[],
-) {
-  const tables = cards.filter((card) => card !== undefined && 'table' in card);
-  const lists = !omitted.includes('entries') && !(tables.length > 0 && omitted.includes('table-entries'));
-  const longest = Math.max(1, ...cards.map((card) => entriesOf(card).length + Number(isPartial(card))));
-  const isFlushed = headline.kind === 'flushed' && tables.some(({ table }) => table === headline.table);
-  const listed = lists ? Math.min(Math.max(lines, isFlushed ? LINES.enough : 0), longest) : 0;
+type Columns = ReturnType<typeof columnsOf>;
 
-  const explains = read !== undefined && tables.length > 0 && !omitted.includes('bloom');
-  const parts = [
-    CARD.frame + CARD.title + CARD.line + stretch,
-    tables.length > 0 && !omitted.includes('range') ? CARD.range : 0,
-    lists ? listed * CARD.line : CARD.slot,
-    read !== undefined && (tables.length > 0 || lists) ? (explains ? REASON_LINES : 1) * CARD.line : 0,
-  ];
-  return {
-    lines: listed,
-    height: parts.reduce((sum, part) => sum + part),
-    isCut: lists && listed < Math.min(longest, LINES.enough),
-  };
+const widthOfEach = (count: number, width: number): number => (width + GAP.column) / count - GAP.column;
+
+/** Returns the grid that the fullest of these cards needs, with as few columns as possible. */
+function gridOf({ omitted, lines, picture }: Request, cards: readonly (Card | undefined)[], width: number) {
+  if (!listsEntries(cards[0], omitted)) return { lines: 1, columns: 1, isCut: false };
+
+  const longest = Math.max(1, ...cards.map((card) => entriesOf(card).length + Number(isPartial(card))));
+  const most = Math.max(1, Math.floor(width / (picture.merge ? WIDTH.noted : WIDTH.least + 20)));
+  const columns = Math.min(most, Math.ceil(longest / lines));
+  const listed = Math.min(lines, Math.ceil(longest / columns));
+  return { lines: listed, columns, isCut: listed * columns < Math.min(longest, LINES.enough) };
 }
 
 const isPartial = (card: Card | undefined): boolean =>
   card?.listing !== undefined && 'entries' in card.listing && (card.listing.hasEarlier || card.listing.hasLater);
 
-function arrange(request: Request): Arrangement {
-  const { picture, headline, omitted, room } = request;
-  const allLevels = omitted.includes('disk') ? [] : picture.levels;
-  const columns = columnsOf(request, allLevels);
-  const { isWide, left, width } = columns;
+/** The lines in which a table says what a read did there. */
+export const verdictLines = (width: number, omitted: readonly DiagramPart[]): number =>
+  (width < ROOMY_WIDTH ? 2 : 1) + Number(width < WIDTH.noted || !omitted.includes('bloom'));
 
-  const cards: PlacedCard[] = [];
-  let isCrowded = columns.isCrowded;
-  let row = 0;
-  let y = 0;
-  const addRow = (members: readonly (readonly [Place, Card | undefined])[], x: number, cardWidth: number) => {
-    const { lines, height, isCut } = rowSize(
-      request,
-      members.map(([, card]) => card),
-    );
-    for (const [i, [place]] of members.entries())
-      cards.push({ place, row, lines, box: { x: x + i * (cardWidth + GAP.column), y, width: cardWidth, height } });
-    isCrowded ||= isCut;
-    row++;
-    y += height + GAP.row;
-  };
-  const closeZone = (top: number): Box => {
-    const zone = { x: 0, y: top, width: room.width, height: y - GAP.row + ZONE.padding - top };
-    y = bottomOf(zone) + ZONE.gap;
-    return zone;
-  };
+function tableHeight({ picture: { read, merge }, omitted }: Request, width: number, lines: number): number {
+  const parts = [
+    CARD.frame + CARD.title + lines * CARD.row,
+    width < ROOMY_WIDTH && !merge ? CARD.line : 0,
+    omitted.includes('range') || merge ? 0 : CARD.range,
+    read === undefined ? 0 : verdictLines(width, omitted) * CARD.line + 4,
+  ];
+  return parts.reduce((sum, part) => sum + part);
+}
 
-  const filters = omitted.includes('filter') ? [] : filtersToShow(request, allLevels, columns.count);
+function arrange(request: Request): EngineLayout {
+  const { picture, omitted, room, isSteady } = request;
+  const columns = columnsOf(request);
+  const { isWide } = columns;
+  const levels = omitted.includes('disk') ? [] : picture.levels;
+
+  const filters = omitted.includes('filter') ? [] : filtersToShow(request, levels, columns.count);
   const inMemory = memoryCards(request, filters, columns);
-  let memory: Box | undefined;
-  if (inMemory.cards.length > 0) {
-    cards.push(...inMemory.cards);
-    isCrowded ||= inMemory.isCut;
-    row = Math.max(...cards.map((card) => card.row)) + 1;
-    y = Math.max(...cards.map(({ box }) => bottomOf(box))) + GAP.row;
-    memory = closeZone(0);
+  const memoryHeight = Math.max(...inMemory.cards.map(({ box }) => bottomOf(box))) + ZONE.padding;
+  const memory = inMemory.cards.length > 0 ? { x: 0, y: 0, width: room.width, height: memoryHeight } : undefined;
+  const top = memory ? memory.height + ZONE.gap : 0;
+  if (omitted.includes('log') && omitted.includes('disk')) {
+    const { cards, isCut: isCrowded } = inMemory;
+    return { ...room, height: top, memory, disk: undefined, isWide, cards, vacancies: [], isCrowded };
   }
 
-  const hasLog = !omitted.includes('log');
-  if (!hasLog && omitted.includes('disk'))
-    return { ...room, height: y, memory, disk: undefined, isWide, cards, levels: [], vacancy: undefined, isCrowded };
+  const row = Math.max(-1, ...inMemory.cards.map((card) => card.row)) + 1;
+  const start = { y: top + (isSteady ? ZONE.buttonHeading : ZONE.heading), row };
+  const onDisk = tableCards(request, levels, columns, start);
+  const log = omitted.includes('log') ? undefined : logCard(request, columns, start, onDisk);
 
-  const top = y;
-  y += ZONE.heading;
-  const first = { y, row };
-  const isLogFirst = allLevels.length === 0 || headline.kind === 'put' || headline.kind === 'replayed';
-  if (hasLog && !isWide && isLogFirst) addRow([['log', picture.log]], left, width);
+  const cards = [...inMemory.cards, ...onDisk.cards, ...(log ? [log] : [])];
+  const height = Math.max(onDisk.bottom, log ? bottomOf(log.box) : 0) + ZONE.padding;
+  const disk = { x: 0, y: top, width: room.width, height: height - top };
+  const isCrowded = inMemory.isCut || onDisk.isCut;
+  return { width: room.width, height, memory, disk, isWide, cards, vacancies: onDisk.vacancies, isCrowded };
+}
 
-  const levels = allLevels.flatMap((level) => {
-    const shown = tablesToShow(level.tables, picture, headline, columns.count);
-    const box = { x: left - WIDTH.level, y, width: WIDTH.level - 16, height: 3 * CARD.line + 12 };
-    for (let i = 0; i < shown.length; i += columns.count) {
-      const members = shown.slice(i, i + columns.count).map((card) => [card.table, card] as const);
-      addRow(members, left, columns.cardWidth);
-    }
-    return isWide ? { level, shown: shown.length, box } : [];
+/** Where the disk's cards begin. */
+interface Start {
+  readonly y: number;
+  readonly row: number;
+}
+
+function tableCards(request: Request, levels: readonly Level[], { isWide, left, width, count }: Columns, start: Start) {
+  const { picture, headline, omitted, room, isSteady } = request;
+  const rows = levels.flatMap(({ level, tables }) => {
+    const shown = tablesToShow(tables, picture, headline, count);
+    // A lone table of level 0 leaves room for the next. In a lesson, no table is wider than that.
+    const isHalf = isWide && (!isSteady || (level === 0 && !picture.merge));
+    const cardWidth = widthOfEach(clamp(shown.length, isHalf ? 2 : 1, count), width);
+    return Array.from({ length: Math.ceil(shown.length / count) }, (_, i) => {
+      const members = shown.slice(i * count, (i + 1) * count);
+      const grid = gridOf(request, members, cardWidth);
+      const isCut = grid.isCut || (isWide && shown.length < Math.min(tables.length, 4));
+      return { members, cardWidth, ...grid, isCut, height: tableHeight(request, cardWidth, grid.lines) };
+    });
   });
 
-  if (hasLog && !isWide && !isLogFirst) addRow([['log', picture.log]], left, width);
-  if (hasLog && isWide) {
-    const needs = rowSize(request, [picture.log]);
-    const wanted = allLevels.length > 0 ? 0 : needs.height;
-    const height = Math.max(y - GAP.row - first.y, wanted, CARD.frame + CARD.title + 3 * CARD.line);
-    const lines = needs.lines && Math.floor((height - CARD.frame - CARD.title) / CARD.line) - 1;
-    cards.push({
-      place: 'log',
-      row: first.row,
-      lines,
-      box: { x: ZONE.padding, y: first.y, width: columns.logWidth, height },
-    });
-    y = first.y + height + GAP.row;
+  const needed = rows.reduce((sum, { height }) => sum + height + GAP.row, -GAP.row);
+  const floor = isSteady && isWide ? room.height - ZONE.padding : 0;
+  const spare = Math.max(0, floor - start.y - needed);
+  const awaits = awaitedTable(request, levels);
+  const hasVacancy = awaits !== undefined && spare - GAP.row >= VACANCY.least;
+  const vacancyHeight = hasVacancy ? Math.min(VACANCY.most, spare - GAP.row, (floor - start.y - GAP.row) / 2) : 0;
+  const stretch = (spare - (hasVacancy ? vacancyHeight + GAP.row : 0)) / rows.length;
+
+  const vacancies: Vacancy[] = [];
+  const cards: PlacedCard[] = [];
+  let { y } = start;
+  const addVacancy = (awaited: Vacancy['awaits'], height: number) => {
+    vacancies.push({ awaits: awaited, box: { x: left, y, width, height } });
+    y += height + GAP.row;
+  };
+
+  if (rows.length === 0 && !omitted.includes('disk') && !picture.hasHiddenTables)
+    addVacancy('first', Math.max(floor - y, 3 * CARD.line));
+  if (hasVacancy && awaits === 'next') addVacancy(awaits, vacancyHeight);
+  for (const [i, { members, cardWidth, lines, columns, ...row }] of rows.entries()) {
+    const height = row.height + stretch;
+    const boxAt = (column: number) => ({ x: left + column * (cardWidth + GAP.column), y, width: cardWidth, height });
+    for (const [column, { table }] of members.entries())
+      cards.push({ place: table, row: start.row + i, lines, columns, box: boxAt(column) });
+    if (isSteady && members.length === 1 && cardWidth < width && i === 0)
+      vacancies.push({ awaits: 'second', box: boxAt(1) });
+    y += height + GAP.row;
+  }
+  if (hasVacancy && awaits === 'merged') addVacancy(awaits, vacancyHeight);
+
+  return { cards, vacancies, bottom: y - GAP.row, rows: rows.length, isCut: rows.some(({ isCut }) => isCut) };
+}
+
+/** The empty row that keeps a table in its place: level 0 is at the top, and a compaction's output at the bottom. */
+function awaitedTable({ isSteady, picture }: Request, levels: readonly Level[]): 'merged' | 'next' | undefined {
+  if (!isSteady || picture.merge || levels.length === 0) return undefined;
+  if (levels[0]?.level !== 0) return 'next';
+  return levels.length === 1 ? 'merged' : undefined;
+}
+
+function logCard(request: Request, columns: Columns, start: Start, tables: ReturnType<typeof tableCards>): PlacedCard {
+  const { picture, omitted, isSteady } = request;
+  const { isWide, left, width } = columns;
+  const frame = CARD.frame + CARD.title + CARD.line;
+  const needed = gridOf(request, [picture.log], 0).lines;
+
+  if (!isWide || omitted.includes('disk')) {
+    const y = Math.max(start.y, tables.bottom + GAP.row);
+    const box = { x: left, y, width: isWide ? width / 2 : width, height: frame + needed * CARD.row };
+    return { place: 'log', row: start.row + tables.rows + tables.vacancies.length, lines: needed, columns: 1, box };
   }
 
-  let vacancy: Box | undefined;
-  if (allLevels.length === 0 && !omitted.includes('disk') && !picture.hasHiddenTables) {
-    const start = hasLog && isWide ? first.y : y;
-    y = Math.max(y, start + 2 * CARD.line + GAP.row);
-    vacancy = { x: left, y: start, width, height: y - GAP.row - start };
-  }
-
-  const disk = closeZone(top);
-  return { width: room.width, height: bottomOf(disk), memory, disk, isWide, cards, levels, vacancy, isCrowded };
+  const least = isSteady || tables.cards.length > 0 ? LINES.least : needed;
+  const height = Math.max(tables.bottom - start.y, frame + least * CARD.row);
+  const lines = listsEntries(picture.log, omitted) ? Math.floor((height - frame) / CARD.row) : 1;
+  return {
+    place: 'log',
+    row: start.row,
+    lines,
+    columns: 1,
+    box: { x: ZONE.padding, y: start.y, width: WIDTH.log, height },
+  };
 }
 
 /** Places the memtables, and the filters beside them if they fit there, or else in rows below. */
 function memoryCards(
   request: Request,
   filters: readonly Place[],
-  { isWide, left, count, cardWidth }: ReturnType<typeof columnsOf>,
+  { isWide, left, width: tablesWidth, count }: Columns,
 ) {
-  const { picture, omitted, room } = request;
+  const { picture, omitted, room, isSteady } = request;
   const all = picture.immutable === undefined ? (['memtable'] as const) : (['memtable', 'immutable'] as const);
   const memtables = omitted.includes('memtable') ? [] : all;
-  const x = isWide ? originX(true) + 70 : originX(false) + 36;
-  const free = room.width - ZONE.padding - x;
+  const x = ZONE.padding + (isWide ? WIDTH.log + ZONE.gap : 0);
+  const y = isWide ? ZONE.padding : ZONE.heading;
+  const free = isWide ? room.width - ZONE.padding - x : tablesWidth;
 
   const filter = filterSize(omitted);
   const rest = free - filters.length * (filter.width + GAP.column);
-  const shareOf = (width: number) => (width + GAP.column) / Math.max(1, memtables.length) - GAP.column;
+  const shareOf = (width: number) => widthOfEach(Math.max(1, memtables.length), width);
   const isOneRow = isWide && shareOf(rest) >= WIDTH.passedMemtable;
-  const width = isWide ? Math.min(WIDTH.memtable, shareOf(isOneRow ? rest : free)) : free;
-  const { lines, isCut, ...size } = rowSize(
-    request,
-    memtables.map((place) => picture[place] ?? picture.log),
-  );
-  const height = isOneRow && filters.length > 0 ? Math.max(size.height, filter.height) : size.height;
+  const most = isSteady ? free : free / 2;
+  const width = isWide ? Math.min(most, shareOf(isOneRow ? rest : free)) : free;
+
+  const steady = {
+    lines: room.height < TALL_ROOM ? 2 : 3,
+    columns: clamp(Math.floor(width / (isWide ? WIDTH.noted : WIDTH.least)), 1, 4),
+  };
+  const contents = memtables.map((place) => picture[place] ?? picture.log);
+  const { isCut, ...grid } = isSteady ? { ...steady, isCut: false } : gridOf(request, contents, width);
+  const needed = CARD.frame + CARD.tallTitle + grid.lines * CARD.row;
+  const height = isOneRow && filters.length > 0 ? Math.max(needed, filter.height) : needed;
 
   const cards = memtables.map((place, i): PlacedCard => {
     const [column, row] = isWide ? [i, 0] : [0, i];
-    const corner = { x: x + column * (width + GAP.column), y: ZONE.padding + row * (height + GAP.row) };
-    return { place, row, lines, box: { ...corner, width, height } };
+    const corner = { x: x + column * (width + GAP.column), y: y + row * (height + GAP.row) };
+    return { place, row, ...grid, box: { ...corner, width, height } };
   });
 
   // In rows of their own, the filters are in the columns of their tables. A narrow picture keeps a few in one row.
-  const isSqueezed = !isWide && filters.length > count && filters.length <= MAX_UNASKED_FILTERS;
-  const perRow = isSqueezed ? filters.length : count;
-  const columnWidth = isSqueezed ? (room.width - ZONE.padding - left + GAP.column) / perRow - GAP.column : cardWidth;
+  const isSqueezed = !isWide && filters.length <= MAX_UNASKED_FILTERS;
+  const perRow = isSqueezed ? Math.max(2, filters.length) : clamp(filters.length, Math.min(2, count), count);
+  const columnWidth = widthOfEach(perRow, tablesWidth);
   const last = cards.at(-1);
   const isBeside = last !== undefined && isOneRow;
-  const top = last ? bottomOf(last.box) + GAP.row : ZONE.heading + 2 * CARD.line;
+  const top = last ? bottomOf(last.box) + GAP.row : ZONE.heading + (isWide ? CARD.line : 0);
   for (const [i, place] of filters.entries()) {
     const row = Math.floor(i / perRow);
     const box = isBeside
@@ -289,13 +319,13 @@ function memoryCards(
           width: columnWidth,
           height: filter.height,
         };
-    cards.push({ place, row: isBeside ? 0 : (last?.row ?? -1) + 1 + row, lines: 0, box });
+    cards.push({ place, row: isBeside ? 0 : (last?.row ?? -1) + 1 + row, lines: 0, columns: 1, box });
   }
   return { cards, isCut: isCut && last !== undefined };
 }
 
 function filterSize(omitted: readonly DiagramPart[]): Size {
-  const height = CARD.frame + 2 * CARD.line + CARD.slot;
+  const height = CARD.frame + 4 + 2 * CARD.line + CARD.slot;
   if (omitted.includes('bloom')) return { width: WIDTH.filter, height };
   return { width: WIDTH.explainedFilter, height: height + CARD.bloom + CARD.line };
 }
@@ -311,10 +341,10 @@ function filtersToShow({ picture, headline, showsFilters }: Request, levels: rea
   return shown.map(({ table }) => filterOf(table));
 }
 
-/** Returns the tables that the operation touched. If those are fewer than `count`, adds some near the selected key. */
+/** Returns the tables that the operation touched. If those are fewer than `count`, adds those with the user's keys, and some near the selected key. */
 function tablesToShow(
   tables: readonly TableCard[],
-  { read, focus = '', compacted }: StoragePicture,
+  { read, focus = '', compacted, pinned = [] }: StoragePicture,
   headline: StorageHeadline,
   count: number,
 ): readonly TableCard[] {
@@ -323,122 +353,18 @@ function tablesToShow(
     headline.kind === 'flushed' ? table === headline.table : headline.kind === 'compacted' && compacted.includes(table),
   );
 
+  const holding = (keys: readonly string[]) =>
+    tables.filter((table) => entriesOf(table).some(({ key }) => keys.includes(key)));
+
   const reaching = tables.findIndex(({ level, largest }) => level === 0 || largest >= focus);
   const start = Math.max(0, Math.min(tables.length - count, (reaching < 0 ? tables.length : reaching) - 1));
-  const ranked = new Set([...searched, ...written, ...tables.slice(start, start + count)]);
+  const ranked = new Set([
+    ...searched,
+    ...holding([focus]),
+    ...written,
+    ...holding(pinned),
+    ...tables.slice(start, start + count),
+  ]);
   const chosen = [...ranked].slice(0, Math.max(count, searched.length));
   return tables.filter((table) => chosen.includes(table));
-}
-
-/** Where a get or put enters the picture: just right of the zones' names. */
-const originX = (isWide: boolean): number => (isWide ? 182 : 104);
-
-/** Joins two cards through the gaps between the cards. REQUIRES: `from` is not below or right of `to` in its row. */
-function route({ cards, isWide }: Arrangement, from: PlacedCard, to: PlacedCard): readonly Point[] {
-  const a = from.box;
-  const b = to.box;
-  const topOf = (box: Box) => clamp(Math.max(centreOf(box).x, originX(isWide)), box.x, rightOf(box) - 8);
-
-  if (from.row === to.row) {
-    const y = a.y + Math.min(a.height, 120) / 2;
-    const isNext = b.x - rightOf(a) < GAP.column + 1;
-    const above = a.y - TURN_ABOVE;
-    const start = rightOf(a) - 4;
-    return isNext
-      ? [
-          { x: rightOf(a), y },
-          { x: b.x, y },
-        ]
-      : [
-          { x: start, y: a.y },
-          { x: start, y: above },
-          { x: topOf(b), y: above },
-          { x: topOf(b), y: b.y },
-        ];
-  }
-
-  const end = { x: topOf(b), y: b.y };
-  const isAbove = end.x > a.x + 12 && end.x < rightOf(a) - 12;
-  const start = { x: isAbove ? end.x : centreOf(a).x, y: bottomOf(a) };
-  const below = start.y + TURN_BELOW;
-  if (to.row === from.row + 1) return [start, { ...start, y: below }, { ...end, y: below }, end];
-
-  // A way past the rows between them leads along their right edge.
-  const passed = cards.filter(({ row, place }) => row > from.row && row < to.row && (place !== 'log' || !isWide));
-  const edge = Math.max(...passed.map(({ box }) => rightOf(box))) + 6;
-  const above = b.y - GAP.row + TURN_BELOW;
-  return [start, { ...start, y: below }, { x: edge, y: below }, { x: edge, y: above }, { ...end, y: above }, end];
-}
-
-function arrowsOf(layout: Arrangement, { read }: StoragePicture, headline: StorageHeadline) {
-  const cardsAt = (places: readonly Place[]) =>
-    places.flatMap((wanted) => layout.cards.filter(({ place }) => place === wanted));
-  const chain = (places: readonly Place[]) =>
-    cardsAt(places).flatMap((to, i, all) => all.slice(i - 1, i).map((from) => route(layout, from, to)));
-
-  const [memtable] = cardsAt(['memtable']);
-  const origin = memtable && { x: originX(layout.isWide), y: memtable.box.y + 56 };
-  const entering = memtable && origin ? [[origin, { ...origin, x: memtable.box.x }]] : [];
-  const named = (text: string, arrows: readonly (readonly Point[])[]) => ({
-    arrows,
-    label: labelOn(layout, text, arrows[0] ?? []),
-  });
-
-  if (read !== undefined) {
-    // A read goes from filter to filter, and down to the disk only where one says “maybe”.
-    const arrows: (readonly Point[])[] = [...entering];
-    const turns = entering.map(() => 1);
-    let last: Place | undefined;
-    for (const [i, step] of read.steps.entries()) {
-      const { place, outcome } = step;
-      const filter = typeof place === 'number' && hasFilter(step) ? filterOf(place) : undefined;
-      const way = [last, filter, outcome === 'filtered' ? undefined : place].filter((each) => each !== undefined);
-      for (const points of chain(way)) {
-        arrows.push(points);
-        turns.push(i + 1);
-      }
-      // A table without a filter is off the way too.
-      if (filter !== undefined || typeof place !== 'number') last = filter ?? place;
-    }
-    const keyed = named('name' in headline ? `get “${headline.name}”` : '', arrows);
-    const hasKey = memtable && layout.isWide && keyed.label && keyed.label.box.width <= WIDTH.label;
-    return { ...(hasKey ? keyed : named(memtable ? 'get' : '', arrows)), turns };
-  }
-
-  switch (headline.kind) {
-    case 'put': {
-      const logged = cardsAt(['log']).flatMap(({ box }) => (origin ? [[origin, { ...origin, y: box.y }]] : []));
-      return named('put', [...entering, ...logged]);
-    }
-    case 'replayed':
-      return named(
-        'replay',
-        chain(['memtable', 'log']).map((points) => points.toReversed()),
-      );
-    case 'flushed':
-      return named('flush', chain([cardsAt(['immutable']).length > 0 ? 'immutable' : 'memtable', headline.table]));
-    default:
-      return named('', []);
-  }
-}
-
-/** Puts the text beside the longest part of an arrow that has room for it. */
-function labelOn(layout: Arrangement, text: string, points: readonly Point[]): EngineLayout['label'] {
-  const width = estimateWidth(text, FONT.large);
-  const height = CARD.line;
-  const middles = points.slice(1).map((to, i) => interpolatePoint(points[i] ?? to, to, 0.5));
-  const candidates = middles.toReversed().flatMap(({ x, y }, i, { length }) => {
-    const isLevel = points[length - 1 - i]?.y === y;
-    const shifts = isLevel ? [0, -12, -32].map((dx) => [dx, -height / 2 - 5]) : [[width / 2 + 10, 0]];
-    return shifts.map(([dx = 0, dy = 0]) => boxAround({ x: x + dx, y: y + dy }, width, height));
-  });
-
-  const taken = [...layout.cards, ...layout.levels].map(({ box }) => box);
-  for (const [i, to] of points.slice(1).entries()) {
-    const from = points[i] ?? to;
-    taken.push(boxAround(interpolatePoint(from, to, 0.5), Math.abs(to.x - from.x) + 2, Math.abs(to.y - from.y) + 2));
-  }
-
-  const box = text === '' ? undefined : labelPlacer({ ...layout, x: 0, y: 0 }, taken)(candidates);
-  return box && { text, box };
 }

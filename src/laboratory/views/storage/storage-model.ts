@@ -8,24 +8,24 @@ import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { StorageContents, StorageView } from '#simulator/trace/views/views.ts';
 import type { DiagramPart } from '../../guidance/parts';
 import { currentClientRead } from '../../selectors/subject';
+import { userKeys } from '../../selectors/user-keys';
 import type { Moment } from '../common/moment';
-import type { CompactionLoader } from './compaction-loader';
-import { withoutHiddenParts } from './shown-storage';
+import type { CompactionLoader, LoadedCompaction } from './compaction-loader';
 import { buildStoragePicture, type StoragePicture } from './storage-picture';
 
 export interface Subject {
   readonly node: NodeId;
   /** The client key to inspect. If empty, the listings start at their first keys. */
   readonly key: string;
-  /** True if the user chose this key to see the path of its read. */
-  readonly isChosen: boolean;
+  /** The user's keys, newest first, as JSON. A string lets two subjects be compared field by field. */
+  readonly pinned: string;
   /** The get that the caption describes. With `later`, the captions have yet to reach the node's latest get. */
   readonly narrated: TracedRead | 'later' | undefined;
 }
 
 export interface EngineSnapshot {
   readonly headline: StorageHeadline;
-  /** Undefined until the trace has an event about the node's disk. */
+  /** Undefined until the trace has an event about the node's disk. The picture still has the parts that are hidden. */
   readonly engine: { readonly storage: StorageView; readonly picture: StoragePicture } | undefined;
   /** The time of the get, flush or compaction that the headline names. */
   readonly operationAt?: LabTime | undefined;
@@ -46,26 +46,27 @@ export interface InspectedEngine {
 }
 
 interface SubjectChoices {
-  readonly chosenKey?: string;
   readonly nextCaption?: Beat | undefined;
   /** A lesson's diagram has no caption, so it takes the key of the node's latest get. */
   readonly followsGets?: boolean;
 }
 
-/** Follows the key whose path the user asked for, or else the one that the screen is about. */
+/** Follows the key of the caption's get, or else the one that the screen is about. */
 export function storageSubject(
   { view, selection, caption }: Pick<Moment, 'view' | 'selection' | 'caption'>,
   node: NodeId,
-  { chosenKey, nextCaption, followsGets }: SubjectChoices = {},
+  { nextCaption, followsGets }: SubjectChoices = {},
 ): Subject {
-  const read = chosenKey ? undefined : narratedIn(caption, node).read?.read;
+  const read = narratedIn(caption, node).read?.read;
   const followed = read ?? (followsGets ? currentClientRead(view, node) : undefined);
-  const key = chosenKey || (clientKeyOfRecord(followed?.key ?? '') ?? selection.key ?? '');
+  const key = clientKeyOfRecord(followed?.key ?? '') ?? selection.key ?? '';
   const isBeforeRead = caption?.kind === 'request-sent' && nextCaption?.kind === 'place-searched';
-  return { node, key, isChosen: Boolean(chosenKey), narrated: read ?? (isBeforeRead ? 'later' : undefined) };
+  const pinned = JSON.stringify(userKeys(view).map((each) => `d/${each}`));
+  return { node, key, pinned, narrated: read ?? (isBeforeRead ? 'later' : undefined) };
 }
 
-export const engineQuery = ({ node, key }: Subject) => ({ kind: 'Engine', node, key: `d/${key}` }) as const;
+export const engineQuery = ({ node, key, pinned }: Subject) =>
+  ({ kind: 'Engine', node, key: `d/${key}`, pinned: JSON.parse(pinned) as readonly string[] }) as const;
 
 /** `view` is the cluster at the time of the inspection. */
 export function storageModel(
@@ -77,8 +78,7 @@ export function storageModel(
   const read = asked.narrated === 'later' ? undefined : (asked.narrated ?? currentClientRead(view, asked.node));
   const storage = traced && read ? { ...traced, lastRead: read } : traced;
   const isTraced = read !== undefined && clientKeyOfRecord(read.key) === asked.key;
-  const follows = isTraced ? 'traced' : 'nothing';
-  const whole = storage && buildStoragePicture(storage, result, asked.isChosen && result ? 'key' : follows);
+  const whole = storage && buildStoragePicture(storage, result, isTraced);
 
   const headline = storageHeadline({
     view,
@@ -91,49 +91,61 @@ export function storageModel(
 
   const times: Partial<Record<StorageHeadline['kind'], LabTime | undefined>> = {
     flushed: storage.lastFlush?.at,
-    compacting: storage.merging?.since,
     compacted: storage.lastMerge?.at,
   };
-  const operationAt = times[headline.kind] ?? (whole.read?.tookPlace ? read?.at : undefined);
-  const picture = withoutHiddenParts(whole, omitted);
+  const operationAt = times[headline.kind] ?? (whole.read && read?.at);
+  const picture = { ...whole, pinned: engineQuery(asked).pinned };
   return { headline, engine: { storage, picture }, operationAt, problem };
 }
 
-/**
- * Returns how far the caption has come in a get or a compaction, and the compaction that takes the place of the engine's
- * picture: the caption's, or else the headline's. It needs no new inspection of the engine, so each step appears at once.
- */
-export function storageStep(
-  { caption }: Pick<Moment, 'caption'>,
-  { asked: { node, isChosen }, omitted = [], isMainDiagram }: StorageChoices,
-  snapshot: EngineSnapshot | undefined,
-  compactions: Pick<CompactionLoader, 'get'>,
-) {
-  const { headline, operationAt } = snapshot ?? {};
-  const { read, mergeStep } = narratedIn(caption, node);
-  if (caption !== undefined && typeof mergeStep === 'number') {
-    const compaction = compactions.get(node, caption.at, 'ended');
-    const merging: StorageHeadline | undefined = compaction && {
-      node,
-      kind: 'compacting',
-      inputs: compaction.inputs.length,
-      level: compaction.outputs[0]?.level ?? 1,
-    };
-    return { headline: snapshot && (merging ?? headline), compaction, mergeStep };
-  }
-
-  const isWanted = (isMainDiagram || omitted.includes('entries')) && !omitted.includes('compaction');
-  // A new request goes to the engine, so the last compaction gives way to that.
-  const isCurrent = headline?.node === node && caption?.kind !== 'request-sent';
-  const event = isWanted && isCurrent ? COMPACTION_EVENTS[headline.kind] : undefined;
-  const compaction = event && operationAt !== undefined ? compactions.get(node, operationAt, event) : undefined;
-  return { headline, compaction, readStep: isChosen ? undefined : read?.step };
+/** How far a get has come: the index of its last step, and whether it has passed the tables out of range after that. */
+export interface ReadProgress {
+  readonly step: number;
+  readonly hasPassed: boolean;
 }
 
-const COMPACTION_EVENTS: Partial<Record<StorageHeadline['kind'], 'began' | 'ended'>> = {
-  compacting: 'began',
-  compacted: 'ended',
-};
+export interface StorageStep {
+  readonly headline: StorageHeadline | undefined;
+  /** The compaction that takes the place of the tables. */
+  readonly compaction?: LoadedCompaction | undefined;
+  /** Undefined if the caption describes no step of the compaction or the get. */
+  readonly mergeStep?: number | undefined;
+  readonly readStep?: ReadProgress | undefined;
+}
+
+/**
+ * Returns how far the caption has come in a get or a compaction. The compaction is the caption's, or else the
+ * headline's. This needs no new inspection of the engine, so each step appears at once.
+ */
+export function storageStep(
+  { caption, upcoming = [] }: Pick<Moment, 'caption'> & { readonly upcoming?: readonly Beat[] },
+  { asked: { node }, omitted = [] }: StorageChoices,
+  snapshot: EngineSnapshot | undefined,
+  compactions: Pick<CompactionLoader, 'get'>,
+): StorageStep {
+  const { headline, operationAt } = snapshot ?? {};
+  const { read, mergeStep } = narratedIn(caption, node);
+  const readStep = read && { step: read.step, hasPassed: caption?.kind === 'tables-out-of-range' };
+
+  // A new request goes to the engine, so the last compaction gives way to that.
+  const isCurrent = headline?.kind === 'compacted' && headline.node === node && caption?.kind !== 'request-sent';
+  const at = mergeStep === undefined ? (isCurrent ? operationAt : undefined) : caption?.at;
+  const compaction = at === undefined || omitted.includes('compaction') ? undefined : compactions.get(node, at);
+  if (snapshot === undefined || compaction === undefined || (compaction.keys.length === 0 && !compaction.isLoading))
+    return { headline, readStep };
+
+  // The live engine can be ahead of the captions, and must not show the result before them.
+  const isUpcoming = upcoming.some((beat) => beat.at === at && narratedIn(beat, node).mergeStep !== undefined);
+  const step = typeof mergeStep === 'number' ? mergeStep : isUpcoming ? 0 : undefined;
+  const { inputs, outputs, dropped } = compaction;
+  const merged = { node, inputs: inputs.length, level: outputs[0]?.level ?? 1 };
+  const isRunning = step !== undefined || compaction.isLoading;
+  return {
+    headline: isRunning ? { ...merged, kind: 'compacting' } : { ...merged, kind: 'compacted', dropped },
+    compaction,
+    mergeStep: step,
+  };
+}
 
 /** Returns the get, or the step of a compaction, that the caption describes in this node's engine. */
 function narratedIn(caption: Beat | undefined, node: NodeId) {

@@ -4,9 +4,12 @@
 import {
   type Entry,
   type FollowedRead,
+  inReadOrder,
   simulateRead,
+  tablesOutOfRange,
   tracedReadToSteps,
 } from '#simulator/trace/headlines/read-steps.ts';
+import { isClientRecord } from '#simulator/trace/headlines/storage-headline.ts';
 import type {
   Listing,
   RecordSummary,
@@ -16,6 +19,8 @@ import type {
   Unlisted,
 } from '#simulator/trace/views/views.ts';
 import { bytesText } from '../../format/numbers';
+import type { DropReason } from './compaction-excerpt';
+import type { LoadedCompaction } from './compaction-loader';
 
 export interface Card {
   readonly title: string;
@@ -27,8 +32,10 @@ export interface Card {
 }
 
 export interface TableCard extends Card, Omit<TableView, 'entries'> {
-  /** Whether the table's key range includes the key of the displayed read. */
-  readonly coversKey: boolean;
+  /** If the read's key is outside the table's range, the step after which the read passed the table. */
+  readonly passedAfter?: number | undefined;
+  /** Its part in the compaction on display. */
+  readonly role?: 'input' | 'output';
   /** The start and end of the table's key range, from 0 to 1 on a key axis that all tables share. */
   readonly span: readonly [number, number];
 }
@@ -39,7 +46,21 @@ export interface Level {
   readonly tables: readonly TableCard[];
 }
 
+/** How far the compaction on display has come. */
+export interface Merge {
+  /** By sequence number, what has become of the entries that it has reached. */
+  readonly fates: ReadonlyMap<number, 'kept' | DropReason>;
+  /** The record key that it is merging. */
+  readonly current: string | undefined;
+  /** Whether it has deleted its inputs. */
+  readonly isDone: boolean;
+}
+
 export interface StoragePicture {
+  /** With this, `levels` has only the compaction's inputs and its outputs. */
+  readonly merge?: Merge;
+  /** The record keys of the user's latest requests, newest first. Their rows are chosen before others. */
+  readonly pinned?: readonly string[];
   /** The record key that listings are centred on. */
   readonly focus: string | undefined;
   /** The position of the displayed read's key on the key axis that `TableCard.span` uses. */
@@ -47,7 +68,7 @@ export interface StoragePicture {
   readonly log: Card;
   /** Undefined while the node is down. */
   readonly memtable: (Card & { readonly share: number }) | undefined;
-  readonly immutable: (Card & { readonly isFreed?: boolean; readonly share?: number }) | undefined;
+  readonly immutable: Card | undefined;
   readonly levels: readonly Level[];
   /** Set if a lesson hides tables, so that the disk may not be empty even without `levels`. */
   readonly hasHiddenTables?: boolean;
@@ -58,30 +79,26 @@ export interface StoragePicture {
   readonly compacted: readonly number[];
 }
 
-/**
- * Builds the Storage view's cards. `follows` selects the read to show: none, the node's last real read ('traced'), or
- * the path that a read of the inspected key would take ('key').
- */
+/** Builds the Storage view's cards. With `showsRead`, they show the node's last read, if that is of the inspected key. */
 export function buildStoragePicture(
   storage: StorageView,
   contents: StorageContents | undefined,
-  follows: 'nothing' | 'traced' | 'key',
+  showsRead: boolean,
 ): StoragePicture {
   const { isOpen, memtableLimitBytes, lastRead } = storage;
   const traced = lastRead?.isOutdated === false ? tracedReadToSteps(lastRead) : undefined;
-  const path = follows !== 'nothing' && isOpen ? (contents ? simulateRead(contents, lastRead) : traced) : undefined;
-  const read = follows === 'key' || path?.tookPlace ? path : undefined;
+  const path = showsRead && isOpen ? (contents ? simulateRead(contents, lastRead) : traced) : undefined;
+  const read = path?.tookPlace ? path : undefined;
 
   const tables = tablesOf(storage, contents);
   const axis = keyAxis(tables, read);
+  const passed = read && tablesOutOfRange(tables, read);
   const cards = tables.map(
     (table): TableCard => ({
       ...table,
       ...namesOf(table),
-      coversKey:
-        'search' in table
-          ? table.search !== undefined
-          : read !== undefined && table.smallest <= read.key && read.key <= table.largest,
+      listing: withPinned(table.listing),
+      passedAfter: passed?.get(table.table),
       span: axis.spanOf(table),
     }),
   );
@@ -91,7 +108,7 @@ export function buildStoragePicture(
   const memtable = {
     title: 'Memtable',
     size: `${bytesText(memtableBytes)} of ${bytesText(memtableLimitBytes)}`,
-    listing: contents?.memtable.listing,
+    listing: withPinned(contents?.memtable.listing),
     share: Math.min(1, memtableBytes / Math.max(1, memtableLimitBytes)),
   };
 
@@ -102,7 +119,7 @@ export function buildStoragePicture(
     memtable: isOpen ? memtable : undefined,
     immutable:
       isOpen && immutable
-        ? { title: 'Immutable memtable', size: bytesText(immutable.bytes), listing: immutable.listing }
+        ? { title: 'Immutable memtable', size: bytesText(immutable.bytes), listing: withPinned(immutable.listing) }
         : undefined,
     levels: [...new Set(cards.map(({ level }) => level))].map((level) => ({
       level,
@@ -114,23 +131,54 @@ export function buildStoragePicture(
   };
 }
 
-/** Returns the picture as far as a read had got after `count` of its steps. */
-export const withReadSteps = (picture: StoragePicture, count: number): StoragePicture =>
-  picture.read === undefined
-    ? picture
-    : { ...picture, read: { ...picture.read, steps: picture.read.steps.slice(0, count) } };
+const byKey = (a: Entry, b: Entry): number => (a.key === b.key ? b.sequence - a.sequence : a.key < b.key ? -1 : 1);
 
-/** Adds the memtable that a flush has emptied. Until it `isDone`, the new table's entries are still in that memtable. */
-export function withFlush(picture: StoragePicture, flushed: number, isDone: boolean): StoragePicture {
-  const title = 'Full memtable';
-  if (isDone) return { ...picture, immutable: { title, size: '', listing: undefined, isFreed: true } };
+/** Sorts the entries of the pinned keys in among the others. */
+function withPinned(listing: Card['listing']): Card['listing'] {
+  if (listing === undefined || 'unlisted' in listing || !listing.pinned?.length) return listing;
+  return { ...listing, entries: [...listing.entries, ...listing.pinned].sort(byKey) };
+}
 
-  const { listing } = picture.levels.flatMap(({ tables }) => tables).find(({ table }) => table === flushed) ?? {};
-  const emptied = (card: TableCard) => (card.table === flushed ? { ...card, listing: undefined } : card);
+/**
+ * Puts a compaction's inputs and outputs in the place of the tables. Step 0 shows the inputs, each further step merges
+ * one key, and the step after the last key deletes the inputs.
+ */
+export function withCompaction(picture: StoragePicture, compaction: LoadedCompaction, step: number): StoragePicture {
+  const { inputs, outputs, keys, listed } = compaction;
+  const all = keys.flatMap(({ entries }) => entries);
+  const reached = keys.slice(0, step).flatMap(({ entries }) => entries);
+  const isDone = step > keys.length;
+
+  const cardOf = (table: TableView, role: 'input' | 'output'): TableCard => {
+    const own =
+      role === 'input'
+        ? all.filter((each) => each.table === table.table)
+        : reached.filter(({ fate }) => fate === table.table);
+    const entries = own.map(({ entry }) => ({ ...entry, isShadowed: false }));
+    const { listing } = listed.find((each) => each.table === table.table) ?? {};
+    const known = listing && 'entries' in listing ? listing : undefined;
+    const internal = known?.entries.filter((entry) => !isClientRecord(entry)).length ?? 0;
+    const count = table.entries ?? known?.total;
+    const total = role === 'output' && !isDone ? entries.length : count && count - internal;
+    const rest = { total, hasEarlier: false, hasLater: total === undefined || total > entries.length };
+    return { ...table, ...namesOf(table), role, entries: total, span: [0, 1], listing: { entries, ...rest } };
+  };
+
   return {
     ...picture,
-    immutable: { title, size: '', listing, share: 1 },
-    levels: picture.levels.map(({ level, tables }) => ({ level, tables: tables.map(emptied) })),
+    read: undefined,
+    levels: [
+      {
+        level: Math.min(...inputs.map(({ level }) => level)),
+        tables: inReadOrder(inputs).map((each) => cardOf(each, 'input')),
+      },
+      { level: outputs[0]?.level ?? 1, tables: inReadOrder(outputs).map((each) => cardOf(each, 'output')) },
+    ],
+    merge: {
+      fates: new Map(reached.map(({ entry, fate }) => [entry.sequence, typeof fate === 'number' ? 'kept' : fate])),
+      current: keys[step - 1]?.key,
+      isDone,
+    },
   };
 }
 
@@ -160,6 +208,26 @@ export function entryCount(card: Card): number | undefined {
   return card.entries ?? listing?.total;
 }
 
+/**
+ * Returns the `count` entries that a card has room for, in their own order: those of the key in question, then of the
+ * user's other keys, and then the nearest. In a log, the nearest are the latest.
+ */
+export function chooseEntries(
+  entries: readonly Entry[],
+  count: number,
+  { focus = '', pinned = [], merge }: StoragePicture,
+  isLog: boolean,
+): readonly Entry[] {
+  const wanted = [merge?.current, focus, ...pinned];
+  const rankOf = ({ key }: Entry) => (wanted.includes(key) ? wanted.indexOf(key) : wanted.length);
+  const next = entries.findIndex(({ key }) => key >= focus);
+  const centre = isLog || next < 0 ? entries.length : next;
+  const distanceOf = (entry: Entry) => Math.abs(entries.indexOf(entry) - centre);
+
+  const chosen = entries.toSorted((a, b) => rankOf(a) - rankOf(b) || distanceOf(a) - distanceOf(b)).slice(0, count);
+  return entries.filter((entry) => chosen.includes(entry));
+}
+
 export const allListedEntries = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
   [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap(entriesOf);
 
@@ -170,10 +238,7 @@ function tablesOf({ isOpen, tables }: StorageView, contents: StorageContents | u
     return live.map((table) => ({ ...table, entries: counts.get(table.table) }));
   }
 
-  const byKey = (a: TableView, b: TableView) => (a.smallest < b.smallest ? -1 : 1);
-  return tables
-    .toSorted((a, b) => a.level - b.level || (a.level === 0 ? b.table - a.table : byKey(a, b)))
-    .map((table) => ({ ...table, listing: undefined }));
+  return inReadOrder(tables).map((table) => ({ ...table, listing: undefined }));
 }
 
 function buildLogCard({ logBytes, olderLogBytes }: StorageView, contents: StorageContents | undefined): Card {
@@ -186,7 +251,8 @@ function buildLogCard({ logBytes, olderLogBytes }: StorageView, contents: Storag
   const read = logs.toReversed().map(({ listing }) => listing);
   const size = bytesText(logs.reduce((sum, { bytes }) => sum + bytes, 0));
   const lastTruncated = read.findLastIndex(({ hasEarlier }) => hasEarlier);
-  const entries = read.slice(Math.max(0, lastTruncated)).flatMap((log) => log.entries);
+  const last = read.slice(Math.max(0, lastTruncated)).flatMap((log) => log.entries);
+  const entries = [...read.flatMap(({ pinned = [] }) => pinned), ...last].sort((a, b) => a.sequence - b.sequence);
   const total = read.reduce((sum, log) => sum + (log.total ?? 0), 0);
   return { title, size, listing: { entries, total, hasEarlier: total > entries.length, hasLater: false } };
 }

@@ -2,10 +2,14 @@
 
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
-import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import { versionId } from '#simulator/trace/events/causality.ts';
+import type { Settings } from '#simulator/trace/events/event.ts';
+import type { Entry, ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord, rangeText } from '#simulator/trace/headlines/record-text.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
+import type { ClusterView } from '#simulator/trace/views/views.ts';
+import type { DropReason } from './compaction-excerpt';
 import { type EngineLayout, filterOf, type PlacedCard } from './storage-layout';
 import { entriesOf, type StoragePicture, type TableCard } from './storage-picture';
 
@@ -19,7 +23,6 @@ export const EXPLANATIONS: Partial<Readonly<Record<StorageHeadline['kind'], stri
   empty: WRITE_PATH,
   contents: WRITE_PATH,
   flushed: 'SSTables are sorted by record type, then key, and never modified.',
-  compacting: 'Each write advances the compaction.',
   compacted: 'Compaction keeps each key’s newest entry, unless that is a tombstone with nothing left to hide.',
 };
 
@@ -46,10 +49,66 @@ export function readStepText({ place, outcome, block, cache }: ReadStep): readon
   }
 }
 
-export function diskUseText({ place, outcome }: ReadStep): string {
-  if (typeof place !== 'number') return '';
-  if (outcome === 'filtered') return 'not read';
-  return outcome === 'over-limit' || outcome === 'unreadable' ? '' : 'one block read';
+/** Says briefly what a read did in a table, and why. */
+export function verdictText(step: ReadStep): readonly [string, string] {
+  const [outcome, reason] = readStepText(step);
+  switch (step.outcome) {
+    case 'filtered':
+      return [outcome, 'its Bloom filter says “absent”'];
+    case 'found':
+    case 'miss':
+      return [outcome, 'one block read'];
+    case 'false-positive':
+      return [outcome, 'one block read in vain'];
+    default:
+      return [outcome, reason];
+  }
+}
+
+/** Each list has the longest wording first. */
+export const DROP_NOTES: Readonly<Record<DropReason, readonly string[]>> = {
+  overwritten: ['overwritten: dropped', 'overwritten', 'dropped'],
+  deleted: ['deleted: dropped', 'deleted', 'dropped'],
+  purged: ['nothing left to hide: dropped', 'purged: dropped', 'dropped'],
+  repeated: ['also in the newer entry: dropped', 'repeated: dropped', 'dropped'],
+};
+
+const DAY_MS = 86_400_000;
+
+/** Rounds up, so that a tombstone of ten days does not count down while the user watches. */
+function waitText(ms: number): string {
+  if (ms > DAY_MS) return countOf(Math.ceil(ms / DAY_MS), 'day');
+  if (ms > 7_200_000) return `${Math.ceil(ms / 3_600_000)} h`;
+  return ms > 120_000 ? `${Math.ceil(ms / 60_000)} min` : `${Math.ceil(ms / 1000)} s`;
+}
+
+/** Says why a client's tombstone stays, and for how long. `leftMs` is what remains of its grace period. */
+export function tombstoneNotes(leftMs: number, reap: Settings['tombstoneReap']): readonly string[] {
+  if (leftMs <= 0)
+    return reap === 'confirmed'
+      ? [
+          'grace period over: kept until every replica confirms the delete',
+          'kept until all replicas confirm',
+          'overdue',
+        ]
+      : ['grace period over: about to be purged', 'overdue'];
+
+  const wait = waitText(leftMs);
+  const reason = 'in case a replica missed the delete';
+  return [
+    `grace period: kept ${wait} more, ${reason}`,
+    `kept ${wait} more, ${reason}`,
+    `kept ${wait} for other replicas`,
+    `kept ${wait}`,
+    wait,
+  ];
+}
+
+/** Returns what remains of the grace period of a client's tombstone at the lab time `at`. */
+export function graceLeftMs({ key, value }: Entry, { versions }: ClusterView, at: number, graceMs: number): number {
+  const history = versions.get(clientKeyOfRecord(key) ?? '');
+  const times = value?.siblings.map(({ dot }) => history?.versions.get(versionId(dot))?.mintedAt ?? at) ?? [];
+  return graceMs - Math.max(0, at - Math.max(0, ...times)) / 1000;
 }
 
 /** Names a table's first and last client key. The node's own records sort around them, so either may be unknown. */
@@ -69,23 +128,24 @@ export function keyRangeText(table: TableCard): string {
 }
 
 /** The picture's summary for screen readers: which of its cards stand in memory, and which on the disk. */
-export function describeEngine(node: string, { levels, immutable }: StoragePicture, { cards }: EngineLayout): string {
+export function describeEngine(node: string, { levels }: StoragePicture, { cards }: EngineLayout): string {
   const isDrawn = (place: PlacedCard['place']) => cards.some((card) => card.place === place);
   const tables = levels.flatMap((level) => level.tables);
   const filters = tables.filter(({ table }) => isDrawn(filterOf(table))).length;
   const files = tables.filter(({ table }) => isDrawn(table));
   const newest = levels.find(({ level }) => level === 0)?.tables[0];
+  const remarkOn = (file: TableCard) => {
+    if (file.role === 'output') return ' (new, from the merge)';
+    return file === newest && files.length > 1 ? ' (newest)' : '';
+  };
 
   const zones = {
     'In memory, lost in a crash': [
       isDrawn('memtable') && 'the memtable',
-      isDrawn('immutable') && !immutable?.isFreed && 'a full memtable',
+      isDrawn('immutable') && 'a full memtable',
       filters > 0 && countOf(filters, 'Bloom filter'),
     ],
-    'On disk': [
-      isDrawn('log') && 'the write-ahead log',
-      ...files.map((file) => (file === newest && files.length > 1 ? `${file.title} (newest)` : file.title)),
-    ],
+    'On disk': [isDrawn('log') && 'the write-ahead log', ...files.map((file) => file.title + remarkOn(file))],
   };
   const sentences = Object.entries(zones).flatMap(([zone, parts]) => {
     const drawn = parts.filter((part) => part !== false);

@@ -1,52 +1,52 @@
 // The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
 import { ChevronDown } from 'lucide-react';
-import { useContext, useEffect, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useContext, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import type { DamagedFile } from '#simulator/lab/api/lab-api.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
-import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
+import { isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { operationInProgressText, storageHeadlineText } from '#simulator/trace/headlines/storage-headline.ts';
+import { nodesText } from '#simulator/trace/story/statements/wording.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
-import { MAX_FILLED_BYTES, type StorageGoal } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
-import { withErrorToast } from '../../browser/toast';
 import { Button } from '../../components/button';
-import { FileInput, Input, PlainSelect } from '../../components/fields';
+import { FileInput, PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { Menu } from '../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
-import { useCanAct } from '../../context/page-context';
+import { useCanAct, usePage } from '../../context/page-context';
 import { useNarration } from '../../context/use-narration';
 import { bytesText } from '../../format/numbers';
 import type { DiagramPart } from '../../guidance/parts';
 import type { ShownView } from '../../playback/view-source';
 import { MainDiagram, OnSlide, useScreen, useShows } from '../../screen/use-screen';
 import { storageNode } from '../../selectors/subject';
+import { userKeys } from '../../selectors/user-keys';
+import { selectKeyAndFillForm } from '../../state/clients';
+import { useLoadingPicture } from '../../state/loading-pictures';
 import { useUiStore } from '../../state/ui-store';
-import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
+import { useCaptionBeat, useSubject } from '../common/use-subject';
 import { useDetail, ViewFrame } from '../common/view-frame';
 import { nodeTile } from '../picture/node-box';
-import { CompactionDiagram } from './compaction-diagram';
 import { compactionsOf } from './compaction-loader';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
-import { EngineDiagram } from './engine-diagram';
-import { findFilteredKey, pickKeyToRead } from './keys-to-read';
+import { EngineDiagram, type EngineScene } from './engine-diagram';
 import { type EngineSnapshot, storageStep, storageSubject } from './storage-model';
-import { allListedEntries } from './storage-picture';
-import { EXPLANATIONS } from './storage-text';
+import { allListedEntries, type StoragePicture } from './storage-picture';
+import { EXPLANATIONS, graceLeftMs } from './storage-text';
 import { useEngineSnapshot } from './use-engine-snapshot';
 
-const DETAILS: readonly DiagramPart[] = ['entries', 'metadata', 'bloom', 'range', 'legend'];
+const DETAILS: readonly DiagramPart[] = ['metadata', 'filter', 'bloom', 'range', 'legend'];
 const MAX_TILES = 5;
 
 export function StorageView() {
-  const { config } = useLab();
+  const { config, trace } = useLab();
   const nodes = useNodes();
   const displayed = useSubject();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
@@ -57,19 +57,11 @@ export function StorageView() {
   );
 
   const isGuided = useContext(MainDiagram);
-  const node = useViewSelector(({ view }) =>
-    storageNode({ view, nodes, settings: config }, { node: displayed.node, key: selectedKey }, isGuided),
-  );
-
-  // A key that is only on display does not choose the node, so the view opens with it selected.
-  const isOwnChoice = useShows('client-form') && !isGuided;
-  const isOnSlide = useContext(OnSlide);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: later captions must not change the node
-  useEffect(() => {
-    const isElsewhere = node !== undefined && replicas.length > 0 && !replicas.includes(node);
-    if (isOwnChoice && !isOnSlide && isElsewhere && displayed.node === undefined)
-      useUiStore.getState().select({ selectedKey: displayed.key });
-  }, []);
+  // Like the story, the laboratory keeps the node of the present while the user goes back.
+  const node = useViewSelector(({ view }) => {
+    const cluster = { view: isGuided ? view : trace.latest(), nodes, settings: config };
+    return storageNode(cluster, { node: displayed.node, key: selectedKey }, isGuided);
+  });
 
   return node && <NodeStorage {...{ node, nodes, replicas }} />;
 }
@@ -81,34 +73,66 @@ interface NodeStorageProps {
   readonly replicas: readonly NodeId[];
 }
 
-function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
+/** Returns the engine as the caption describes it, and what the last inspection found. */
+function useScene(node: NodeId, omitted: readonly DiagramPart[], isMainDiagram: boolean) {
   const selection = useSubject();
   const caption = useCaptionBeat();
-  const nextCaption = useNarration(({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1]);
-  const [chosen = '', followKey] = useChoice<string>(useUiStore((ui) => ui.selectedKey));
+  const beats = useNarration((story) => story.beats);
+  const position = beats.findIndex(({ id }) => id === caption?.id);
+  const upcoming = position === -1 ? [] : beats.slice(position + 1);
   const followsGets = useScreen(({ guide }) => guide !== undefined);
   const asked = useViewSelector(
     useShallow(({ view }: ShownView) =>
-      storageSubject({ view, selection, caption }, node, { chosenKey: chosen, nextCaption, followsGets }),
+      storageSubject({ view, selection, caption }, node, { nextCaption: upcoming[0], followsGets }),
     ),
   );
 
-  const { mode, omitted } = useDetail(DETAILS);
-  const choices = { asked, omitted, isMainDiagram: mode === 'main-diagram' };
-  const { snapshot, isBusy } = useEngineSnapshot(asked, omitted);
+  const { snapshot, isBusy } = useEngineSnapshot(asked, omitted, caption && `${caption.at}`);
   const loader = compactionsOf(useLab());
   useSyncExternalStore(loader.subscribe, () => loader.revision);
-  const { headline, compaction, mergeStep, readStep } = storageStep({ caption }, choices, snapshot, loader);
-  const imported = snapshot?.engine?.storage.imported;
-  const engine = imported === undefined ? snapshot?.engine : undefined;
-  const explanation = snapshot && mode !== 'brief' ? EXPLANATIONS[snapshot.headline.kind] : undefined;
+  const step = storageStep({ caption, upcoming }, { asked, omitted, isMainDiagram }, snapshot, loader);
+  const { headline, compaction } = step;
+  const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
+  const fresh = engine && headline && { ...step, headline, picture: engine.picture, at: snapshot?.operationAt };
+
+  // While a compaction's entries load, the engine stays as it was before it.
+  const isLoading = compaction?.isLoading === true;
+  useLoadingPicture(isLoading);
+  const earlier = useRef<EngineScene>(undefined);
+  const kept = earlier.current?.headline.node === node ? earlier.current : undefined;
+  const scene = isLoading ? kept : fresh;
+  useEffect(() => {
+    earlier.current = scene;
+  });
+
+  return { snapshot, headline, scene, isLoading, isBusy: isBusy || isLoading };
+}
+
+function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
+  const { mode, omitted } = useDetail(DETAILS);
+  const { snapshot, headline, scene, isLoading, isBusy } = useScene(node, omitted, mode === 'main-diagram');
+  const storage = snapshot?.engine?.storage;
+  const imported = storage?.imported;
+  const explanation = headline && mode !== 'brief' ? EXPLANATIONS[headline.kind] : undefined;
 
   const [isPlaying, onPlaying] = useState(false);
   const headlineText = isPlaying ? operationInProgressText : storageHeadlineText;
 
-  const { loadSamples } = useActions();
-  const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
-  const needsSamples = useViewSelector(({ view }) => view.versions.size === 0) && snapshot?.headline.kind === 'empty';
+  const actions = useActions();
+  const isOnSlide = useContext(OnSlide);
+  const isInteractive = mode !== 'main-diagram' && !isOnSlide;
+  const { watching } = usePage();
+  const isOperated = useShows('view-actions') && isInteractive && !watching;
+  // Whoever works on a node wants to stay there, whichever key comes next.
+  const stay = () => useUiStore.getState().select({ selectedNode: node });
+  const operate = (verb: 'flush' | 'compact') => () => {
+    stay();
+    void actions[verb](node);
+  };
+  const selectKey = (key: string) => {
+    stay();
+    selectKeyAndFillForm(key);
+  };
 
   return (
     <ViewFrame
@@ -121,28 +145,24 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       }
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
       controls={<NodeTiles {...{ node, nodes, replicas }} />}
-      details="keys, Bloom bits"
-      footer={<Tools {...{ node, chosen, canFill }} engine={engine} onFollow={followKey} />}
-      isLoading={snapshot === undefined}
-      action={needsSamples && !canFill ? { label: 'Write sample keys', run: () => void loadSamples() } : undefined}
+      details="Bloom bits, key ranges, metadata"
+      footer={
+        <>
+          {isOperated && <Shortcuts picture={scene?.picture} />}
+          <DiskMenu node={node} />
+        </>
+      }
+      isLoading={snapshot === undefined || (isLoading && scene === undefined)}
     >
       {(room) =>
-        snapshot !== undefined &&
-        engine !== undefined && (
+        scene !== undefined && (
           <section aria-label="Engine" aria-busy={isBusy} className="flex grow flex-col">
-            {compaction === undefined ? (
-              <EngineDiagram
-                {...{ room, omitted, onPlaying }}
-                picture={engine.picture}
-                headline={snapshot.headline}
-                at={snapshot.operationAt}
-                readStep={readStep}
-                onFollow={followKey}
-              />
-            ) : (
-              <CompactionDiagram {...{ compaction, room, omitted, onPlaying }} narratedStep={mergeStep} />
-            )}
-            {mode !== 'brief' && <EngineDetails storage={engine.storage} />}
+            <EngineDiagram
+              {...{ scene, room, omitted, onPlaying }}
+              controls={isOperated ? { flush: operate('flush'), compact: operate('compact') } : undefined}
+              onSelect={isInteractive ? selectKey : undefined}
+            />
+            {mode !== 'brief' && storage && <EngineDetails storage={storage} />}
           </section>
         )
       }
@@ -152,13 +172,18 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
 
 function Notices({ node, replicas, problem }: Omit<NodeStorageProps, 'nodes'> & Pick<EngineSnapshot, 'problem'>) {
   const { key } = useSubject();
-  const name = useViewSelector(({ view }) => key && shortKey(key, view.versions.keys(), 32).text);
+  // A key that nobody has used may be half typed.
+  const name = useViewSelector(({ view }) =>
+    key !== undefined && (view.versions.has(key) || userKeys(view).includes(key))
+      ? shortKey(key, view.versions.keys(), 32).text
+      : undefined,
+  );
   return (
     <div className="-mb-2 empty:hidden">
       <DiskNotices node={node} />
-      {key !== undefined && !replicas.includes(node) && (
-        <p data-optional="" className="mb-2 text-ink-2">
-          {node} is not a replica of “{name}”.
+      {name !== undefined && !replicas.includes(node) && (
+        <p data-optional="" className="mb-2 font-medium text-warn">
+          {node} is not a replica of “{name}”, which belongs on {nodesText(replicas)}.
         </p>
       )}
       {problem !== undefined && (
@@ -211,79 +236,37 @@ function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
   );
 }
 
-interface ToolsProps extends Pick<NodeStorageProps, 'node'>, Pick<EngineSnapshot, 'engine'> {
-  readonly chosen: string;
-  readonly canFill: boolean;
-  readonly onFollow: (key: string) => void;
-}
+/** A longer wait would take too long to simulate. */
+const MAX_SKIPPED_MS = 120_000;
+/** After the grace period, the replicas need this long to confirm a tombstone and purge it. */
+const PURGE_SECONDS = 5;
 
-function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
-  const lab = useLab();
-  const { readAtOnce, writeUntil } = useActions();
-  const select = useUiStore((ui) => ui.select);
+/** Offers sample keys to an empty cluster, and skips a short grace period. */
+function Shortcuts({ picture }: { readonly picture: StoragePicture | undefined }) {
+  const { loadSamples, skipTime } = useActions();
   const canAct = useCanAct();
-  const hasActions = useShows('view-actions');
-  const list = useId();
+  const { tombstoneGraceMs } = useLab().config;
+  const isEmpty = useViewSelector(({ view }) => view.versions.size === 0) && picture?.levels.length === 0;
 
-  const picture = engine?.storage.isOpen ? engine.picture : undefined;
-  const keys = new Set((picture ? allListedEntries(picture) : []).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
-  const hasTables = picture !== undefined && picture.levels.length > 0;
-  const stored = picture && pickKeyToRead(picture);
-  const steps = picture?.read?.tookPlace ? picture.read.steps : [];
-  const offersFiltered = hasTables && steps.length > 0 && !steps.some(({ outcome }) => outcome === 'filtered');
-  const sendGet = (key: string) => {
-    onFollow('');
-    select({ selectedNode: node, selectedKey: key });
-    void readAtOnce(node, key);
-  };
-  const write = (goal: StorageGoal) => {
-    onFollow('');
-    select({ selectedNode: node });
-    void writeUntil(node, goal);
-  };
+  const entries = picture ? allListedEntries(picture) : [];
+  const tombstones = entries.filter((entry) => entry.key.startsWith('d/') && isClientTombstone(entry) && !entry.isShadowed);
+  const seconds = useViewSelector(({ view, at }) => {
+    const waits = tombstones.map((entry) => graceLeftMs(entry, view, at, tombstoneGraceMs));
+    return Math.ceil(Math.max(0, ...waits.filter((ms) => ms <= MAX_SKIPPED_MS)) / 1000);
+  });
 
   return (
     <>
-      {offersFiltered && (
-        <Button
-          size="small"
-          disabled={!canAct}
-          onClick={() => void withErrorToast(async () => sendGet(await findFilteredKey(lab, node, picture)))}
-        >
-          Read a ruled-out key
+      {isEmpty && (
+        <Button size="small" disabled={!canAct} onClick={() => void loadSamples()}>
+          Write sample keys
         </Button>
       )}
-      {stored !== undefined && (
-        <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
-          Read from an SSTable
+      {seconds > 0 && (
+        <Button size="small" disabled={!canAct} onClick={ignoreDoubleClick(() => void skipTime(seconds + PURGE_SECONDS))}>
+          Skip the grace period
         </Button>
       )}
-      {canFill && engine?.storage.isOpen !== false && (hasActions || hasTables) && (
-        <>
-          <Button size="small" look={hasTables ? 'plain' : 'primary'} disabled={!canAct} onClick={() => write('flush')}>
-            Write until {node} flushes
-          </Button>
-          <Button size="small" disabled={!canAct} onClick={() => write('compaction')}>
-            Write until {node} compacts
-          </Button>
-        </>
-      )}
-      <Input
-        type="search"
-        aria-label="Key to follow"
-        placeholder="Follow a key"
-        list={list}
-        maxLength={1024}
-        value={chosen}
-        onChange={onFollow}
-        className="h-7 max-w-36 min-w-36"
-      />
-      <datalist id={list}>
-        {[...keys].sort().map((key) => (
-          <option key={key} value={key} />
-        ))}
-      </datalist>
-      <DiskMenu node={node} />
     </>
   );
 }

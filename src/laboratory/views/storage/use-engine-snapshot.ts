@@ -12,32 +12,33 @@ import { type EngineSnapshot, engineQuery, type Subject, storageModel } from './
 /** During playback, the view switches to another read at most this often. */
 const FOLLOW_INTERVAL_MS = 1000;
 
+/** Another `epoch` inspects the engine at once, so that a caption does not wait for its picture. */
 export function useEngineSnapshot(
   wanted: Subject,
   omitted: readonly DiagramPart[],
+  epoch: string | undefined,
 ): { snapshot: EngineSnapshot | undefined; isBusy: boolean } {
   const lab = useLab();
   const views = useViewSource();
   const isMainDiagram = useContext(MainDiagram);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
-  const inspection = useInspection(engineQuery(asked));
+  const inspection = useInspection(engineQuery(asked), undefined, epoch);
   const isReplaying = useUiStore(({ viewPosition }) => viewPosition !== 'live' && viewPosition.playing === true);
   const isPlaying = useViewSelector(({ live }, { transport }) => live && transport === 'playing') || isReplaying;
-  const { node, key, isChosen, narrated } = wanted;
-  const isBehind =
-    node !== asked.node || key !== asked.key || isChosen !== asked.isChosen || narrated !== asked.narrated;
-  const isThrottled = isPlaying && !isChosen && narrated === undefined;
+  const { node, key, pinned, narrated } = wanted;
+  const isBehind = node !== asked.node || key !== asked.key || pinned !== asked.pinned || narrated !== asked.narrated;
+  const isThrottled = isPlaying && node === asked.node && narrated === undefined;
   const mustWait = isThrottled && inspection.pending;
   useEffect(() => {
     if (!isBehind || mustWait) return;
     const waitMs = isThrottled ? askedAtMs.current + FOLLOW_INTERVAL_MS - performance.now() : 0;
     const timer = setTimeout(() => {
       askedAtMs.current = performance.now();
-      setAsked({ node, key, isChosen, narrated });
+      setAsked({ node, key, pinned, narrated });
     }, waitMs);
     return () => clearTimeout(timer);
-  }, [node, key, isChosen, narrated, isBehind, isThrottled, mustWait]);
+  }, [node, key, pinned, narrated, isBehind, isThrottled, mustWait]);
 
   const fresh = useMemo((): EngineSnapshot | undefined => {
     if (inspection.pending) return undefined;

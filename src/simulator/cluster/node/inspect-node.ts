@@ -63,10 +63,10 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
   switch (query.kind) {
     case 'Records':
       return { replica: yield* readReplica(engine, query.key), hints: yield* readHints(engine, query.key) };
-    case 'Engine':
-      return yield* wait(
-        engine.inspect((state) => readContents(state, { key: utf8(query.key), describe: summariseRecord })),
-      );
+    case 'Engine': {
+      const asked = { key: utf8(query.key), pinned: query.pinned?.map(utf8), describe: summariseRecord };
+      return yield* wait(engine.inspect((state) => readContents(state, asked)));
+    }
     case 'Summaries': {
       const summaries: (ReplicaSummary | undefined)[] = [];
       for (const key of query.keys) {

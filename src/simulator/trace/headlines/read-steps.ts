@@ -1,5 +1,13 @@
 // The steps of one read through an engine (rule 35): the memtables, then each table whose range covers the key.
-import type { ListedEntry, RecordSummary, StorageContents, StorageView, TableSearch, Unlisted } from '../views/views';
+import type {
+  ListedEntry,
+  RecordSummary,
+  StorageContents,
+  StorageView,
+  TableSearch,
+  TableView,
+  Unlisted,
+} from '../views/views';
 
 export type TracedRead = NonNullable<StorageView['lastRead']>;
 export type Entry = ListedEntry<RecordSummary>;
@@ -31,6 +39,32 @@ export const isClientTombstone = ({ value }: Entry): boolean =>
   value.versions > 0 &&
   value.versions === value.siblings.length &&
   value.siblings.every((sibling) => sibling.value === undefined);
+
+/** The tables in the order in which a read meets them: by level, newest first in level 0, and by key in the others. */
+export const inReadOrder = <Table extends TableView>(tables: readonly Table[]): readonly Table[] =>
+  tables.toSorted(
+    (a, b) => a.level - b.level || (a.level === 0 ? b.table - a.table : a.smallest < b.smallest ? -1 : 1),
+  );
+
+/**
+ * Returns the tables that a read passed without a step, because its key is outside their ranges. Each is mapped to the
+ * index of the step after which that happened. `tables` are in read order.
+ */
+export function tablesOutOfRange(
+  tables: readonly TableView[],
+  { key, steps }: FollowedRead,
+): ReadonlyMap<number, number> {
+  const passed = new Map<number, number>();
+  let step = steps.findLastIndex(({ place }) => typeof place !== 'number');
+  for (const { table, smallest, largest } of tables) {
+    const last = steps[step];
+    if (last !== undefined && !PASSED.includes(last.outcome)) break;
+
+    if (steps[step + 1]?.place === table) step++;
+    else if (key < smallest || key > largest) passed.set(table, step);
+  }
+  return passed;
+}
 
 /** Converts a read recorded in the trace into steps. The trace has no Bloom filter bits. */
 export function tracedReadToSteps({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {

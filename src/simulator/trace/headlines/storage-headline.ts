@@ -27,7 +27,13 @@ export type StorageHeadline = { readonly node: NodeId } & (
   | { readonly kind: 'put'; readonly name: string; readonly entry: Entry }
   | { readonly kind: 'flushed'; readonly table: number }
   | { readonly kind: 'compacting'; readonly inputs: number; readonly level: number }
-  | { readonly kind: 'compacted'; readonly inputs: number; readonly level: number; readonly dropped: number }
+  /** `dropped` counts clients' entries. The trace cannot tell them from metadata, so only the inputs' listings give it. */
+  | {
+      readonly kind: 'compacted';
+      readonly inputs: number;
+      readonly level: number;
+      readonly dropped?: number | undefined;
+    }
   | { readonly kind: 'contents'; readonly tables: number; readonly percentFull: number }
 );
 
@@ -78,8 +84,8 @@ function latestChange(node: NodeId, { lastFlush, lastMerge, isReplayed }: Storag
   const changes: { readonly at: number; readonly headline: StorageHeadline }[] = [];
   if (lastFlush) changes.push({ at: lastFlush.at, headline: { node, kind: 'flushed', table: lastFlush.table } });
   if (lastMerge) {
-    const { at, inputs, outputLevel: level, droppedVersions: dropped } = lastMerge;
-    changes.push({ at, headline: { node, kind: 'compacted', inputs: inputs.length, level, dropped } });
+    const { at, inputs, outputLevel: level } = lastMerge;
+    changes.push({ at, headline: { node, kind: 'compacted', inputs: inputs.length, level } });
   }
   if (isReplayed) changes.push({ at: startedAt, headline: { node, kind: 'replayed' } });
 
@@ -129,7 +135,6 @@ function costText({ tookPlace, blocks, cached }: ReadCost): string {
 export function operationInProgressText(headline: StorageHeadline): string {
   const { node, kind } = headline;
   if (kind === 'found' || kind === 'not-found') return `${node} is looking for “${headline.name}”`;
-  if (kind === 'flushed') return `${node} is flushing a full memtable`;
   return storageHeadlineText(kind === 'compacted' ? { ...headline, kind: 'compacting' } : headline);
 }
 
@@ -167,12 +172,12 @@ export function storageHeadlineText(headline: StorageHeadline): string {
     case 'put':
       return `${node} wrote “${headline.name}” to its log, then to its memtable`;
     case 'flushed':
-      return `${node} flushed a full memtable to SSTable ${headline.table}`;
+      return `${node} flushed its memtable to SSTable ${headline.table}`;
     case 'compacting':
       return `${node} is compacting ${countOf(headline.inputs, 'SSTable')} into level ${headline.level}`;
     case 'compacted': {
       const { inputs, level, dropped } = headline;
-      const result = dropped === 0 ? `into level ${level}` : `and dropped ${entriesText(dropped, 'obsolete ')}`;
+      const result = dropped ? `and dropped ${entriesText(dropped, 'obsolete ')}` : `into level ${level}`;
       return `${node} compacted ${countOf(inputs, 'SSTable')} ${result}`;
     }
     case 'contents': {

@@ -16,7 +16,7 @@ import type { KeyName, Named } from './statements/terms';
 /** An event that a node emitted, as opposed to the lab. */
 export type NodeEvent<Kind extends LabEvent['kind'] = LabEvent['kind']> = EventOf<Kind> & { readonly node: NodeId };
 
-type Tracker = FactTracker<'loads' | 'traffic'>;
+type Tracker = FactTracker<'storage' | 'loads' | 'traffic'>;
 
 /** Beyond this many stalled requests, the oldest are forgotten and beats about them omit the cause. */
 const MAX_REMEMBERED = 5_000;
@@ -31,7 +31,7 @@ export class ClusterFacts {
 
   /** `start` is the view before the first event, if that is not the beginning of the run. */
   constructor(start?: ClusterView) {
-    this.tracker = new FactTracker(start, ['loads', 'traffic']);
+    this.tracker = new FactTracker(start, ['storage', 'loads', 'traffic']);
     this.view = this.tracker.view;
   }
 

@@ -1,6 +1,6 @@
 // Beats for one node's storage engine: writes, reads, flushes, compactions, a crash and the recovery from it.
 import { hasTraffic } from '../facts/request-progress';
-import { tracedReadToSteps } from '../headlines/read-steps';
+import { inReadOrder, tablesOutOfRange, tracedReadToSteps } from '../headlines/read-steps';
 import { clientKeyOfRecord } from '../headlines/record-text';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -21,11 +21,18 @@ export function addReadBeats(
   if (list.mention(`read ${node} ${received.request}`) > 1) return;
 
   const read = { key: event.key, at, isOutdated: false, memtable, immutable, tables, found };
-  for (const [step, { place, outcome }] of tracedReadToSteps(read).steps.entries()) {
+  const path = tracedReadToSteps(read);
+  const outOfRange = [...tablesOutOfRange(inReadOrder(facts.view.storage.get(node)?.tables ?? []), path)];
+  for (const [step, { place, outcome }] of path.steps.entries()) {
     const result = { isFound: outcome === 'found', isSkipped: outcome === 'filtered' };
     const statement = { kind: 'place-searched', node, key: facts.keyName(key), place, ...result } as const;
     const subject = { view: 'storage', node, operation: 'read', read, step } as const;
-    list.add({ statement, topic: 'storage', nodes: [node], key, onlyIn: 'storage', subject });
+    const draft = { topic: 'storage', nodes: [node], key, onlyIn: 'storage', subject } as const;
+    list.add({ ...draft, statement });
+
+    const skipped = outOfRange.filter(([, after]) => after === step).map(([table]) => table);
+    if (skipped.length > 0)
+      list.add({ ...draft, statement: { kind: 'tables-out-of-range', node, key: statement.key, tables: skipped } });
   }
 }
 
@@ -45,14 +52,15 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
     }
 
     case 'MemtableRotated':
-      say({ kind: 'memtable-full', node });
+      if (!event.requested) say({ kind: 'memtable-full', node });
       return;
     case 'TableWritten':
-      if (event.level === 0) say({ kind: 'memtable-flushed', node, table: event.table });
+      if (event.level === 0) say({ kind: 'memtable-flushed', node, table: event.table, isFull: !event.requested });
       return;
 
     case 'CompactionStarted': {
       const { level, because, inputs, outputLevel } = event;
+      if (because === 'requested') return; // it ends in the same instant
       say({
         kind: 'compaction-started',
         node,
@@ -64,10 +72,10 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       return;
     }
     case 'CompactionEnded': {
-      const { inputs, outputs, droppedVersions: dropped } = event;
+      const { inputs, outputs } = event;
       const subject = { view: 'storage', node, operation: 'compaction', step: 'ended' } as const;
       say(
-        { kind: 'compaction-ended', node, inputs: inputs.length, outputs: outputs.length, dropped },
+        { kind: 'compaction-ended', node, inputs: inputs.length, outputs: outputs.length },
         { tone: 'success', subject: hasTraffic(facts.view) ? undefined : subject },
       );
       return;

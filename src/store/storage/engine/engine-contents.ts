@@ -33,12 +33,16 @@ import type { WritePath } from './write-path';
 export const MAX_LISTED_ENTRIES = 16;
 /** The most tables whose entries are listed. Tables whose range covers the queried key come first. */
 export const MAX_LISTED_TABLES = 32;
+/** Further pinned keys of a query are ignored. */
+export const MAX_PINNED_KEYS = 16;
 /** An inspection stops reading once it has read this many bytes. */
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 
 export interface ContentsQuery<Value> {
   /** The key to look up in each table. Each memtable and table also lists the entries nearest to it. */
   readonly key: Uint8Array;
+  /** Keys whose entries are listed wherever they lie. */
+  readonly pinned?: readonly Uint8Array[] | undefined;
   /** Summarises a stored value, so that large values need not leave the node. */
   describe(key: Uint8Array, value: Uint8Array): Value;
 }
@@ -109,7 +113,16 @@ class Inspection<Value> {
       toEntries(view.forward(this.query.key)),
     );
     const listed = entries.map((entry) => this.toListedEntry(entry, this.isShadowedInMemory(entry)));
-    return { ...ends, entries: listed, total: memtable.entries };
+    const pinned = this.pinnedBeyond(entries).flatMap((key) => {
+      const newest = memtable.get(key);
+      return newest ? this.toListedEntry({ key, ...newest }, this.isShadowedInMemory({ key, ...newest })) : [];
+    });
+    return { ...ends, entries: listed, total: memtable.entries, pinned };
+  }
+
+  private pinnedBeyond(excerpt: readonly RawEntry[]): readonly Uint8Array[] {
+    const listed = new Set(excerpt.map(({ key }) => printableKey(key)));
+    return (this.query.pinned ?? []).slice(0, MAX_PINNED_KEYS).filter((key) => !listed.has(printableKey(key)));
   }
 
   // Lists the entries in the log files on disk. Uncommitted appends are not included.
@@ -138,10 +151,19 @@ class Inspection<Value> {
       const name = printableKey(key);
       newest.set(name, Math.max(sequence, newest.get(name) ?? 0));
     }
-    const entries = all
-      .slice(-MAX_LISTED_ENTRIES)
-      .map((entry) => this.toListedEntry(entry, newest.get(printableKey(entry.key)) !== entry.sequence));
-    return { entries, total: all.length, hasEarlier: all.length > entries.length, hasLater: false };
+    const toListed = (entry: RawEntry) =>
+      this.toListedEntry(entry, newest.get(printableKey(entry.key)) !== entry.sequence);
+    const last = all.slice(-MAX_LISTED_ENTRIES);
+    const wanted = new Set(this.pinnedBeyond(last).map(printableKey));
+    const latest = new Map(all.map((entry) => [printableKey(entry.key), entry]));
+    const pinned = [...wanted].flatMap((name) => latest.get(name) ?? []).map(toListed);
+    return {
+      entries: last.map(toListed),
+      total: all.length,
+      hasEarlier: all.length > last.length,
+      hasLater: false,
+      pinned,
+    };
   }
 
   private *listTable(meta: TableMeta): Steps<Listing<Value>> {
@@ -150,12 +172,31 @@ class Inspection<Value> {
     const before = yield* takeEntries(reader.entryBatches({ start: undefined, end: key }, 'down', {}));
     const after = yield* takeEntries(reader.entryBatches({ start: key, end: undefined }, 'up', {}));
     const { entries, hasEarlier, hasLater } = nearestEntries(before, after);
+    const listed = yield* this.toTableEntries(entries, meta);
+    if (!hasEarlier && !hasLater) return { entries: listed, total: listed.length, hasEarlier, hasLater };
+
+    const pinned: RawEntry[] = [];
+    for (const start of this.pinnedBeyond(entries)) {
+      if (!(yield* this.tableHoldsKey(meta, start))) continue;
+      const end = concatBytes([start, Uint8Array.of(0)]);
+      pinned.push(...(yield* takeEntries(reader.entryBatches({ start, end }, 'up', {}))));
+    }
+    return {
+      entries: listed,
+      total: undefined,
+      hasEarlier,
+      hasLater,
+      pinned: yield* this.toTableEntries(pinned, meta),
+    };
+  }
+
+  private *toTableEntries(entries: readonly RawEntry[], meta: TableMeta): Steps<ListedEntry<Value>[]> {
     const listed: ListedEntry<Value>[] = [];
     for (const entry of entries) {
       const isRepeat = listed.at(-1)?.key === printableKey(entry.key);
       listed.push(this.toListedEntry(entry, isRepeat || (yield* this.isShadowed(entry, meta))));
     }
-    return { entries: listed, total: hasEarlier || hasLater ? undefined : listed.length, hasEarlier, hasLater };
+    return listed;
   }
 
   private *searchTable(meta: TableMeta): Steps<TableSearch> {

@@ -184,9 +184,11 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
   'memtable-filling': ({ node }, m) => ({
     isWrittenTo: m.eventsOf(node, 'VersionMinted').length > 0,
   }),
-  'memtable-full': ({ node }, m) => ({ isRotated: m.eventsOf(node, 'MemtableRotated').length > 0 }),
-  'memtable-flushed': ({ node, table }, m) => ({
-    isWritten: m.eventsOf(node, 'TableWritten').some((each) => each.table === table),
+  'memtable-full': ({ node }, m) => ({
+    isRotated: m.eventsOf(node, 'MemtableRotated').some(({ requested }) => !requested),
+  }),
+  'memtable-flushed': ({ node, table, isFull }, m) => ({
+    isWritten: m.eventsOf(node, 'TableWritten').some((each) => each.table === table && isFull === !each.requested),
     isNoCompaction: !m
       .events('CompactionEnded', m.witness.boots.findLast((boot) => boot.node === node && boot.at <= m.at)?.at)
       .some((end) => end.node === node && tablesOf(end).includes(table)),
@@ -201,12 +203,10 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
         ),
       ),
   }),
-  'compaction-ended': ({ node, inputs, outputs, dropped }, m) => ({
+  'compaction-ended': ({ node, inputs, outputs }, m) => ({
     ends: m
       .eventsOf(node, 'CompactionEnded')
-      .some(
-        (each) => each.inputs.length === inputs && each.outputs.length === outputs && each.droppedVersions === dropped,
-      ),
+      .some((each) => each.inputs.length === inputs && each.outputs.length === outputs),
   }),
   'place-searched': ({ node, key, place, isFound, isSkipped }, m) => ({
     isThatResult: m.described('ReadServed').some((read) => {
@@ -218,6 +218,22 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
       );
     }),
   }),
+  'tables-out-of-range': ({ node, key, tables }, m) => {
+    const record = `d/${key.name}`;
+    const reads = m.described('ReadServed').filter((read) => read.node === node && read.key === record);
+    const known = [
+      ...m.events('EngineRecovered').flatMap((event) => (event.node === node ? event.tables : [])),
+      ...m.events('TableWritten').filter((event) => event.node === node),
+      ...m.events('CompactionEnded').flatMap((event) => (event.node === node ? event.outputs : [])),
+    ];
+    const isOutside = (table: number) =>
+      known.some((each) => each.table === table && (record < each.smallest || record > each.largest));
+    return {
+      reachesTheDisk: reads.some(({ memtable }) => memtable === 'miss'),
+      areNotSearched: reads.every((read) => read.tables.every(({ table }) => !tables.includes(table))),
+      areOutOfRange: tables.every(isOutside),
+    };
+  },
   'memtable-lost': ({ node }, m) => ({ stops: m.runs(node) && m.is(node, 'down') }),
   'log-replayed': ({ node }, m) => ({
     starts: m.eventsOf(node, 'NodeStarted').length + m.eventsOf(node, 'NodeCrashed').length > 0,
