@@ -1,4 +1,5 @@
 // The Storage view shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
+import type { Page } from '@playwright/test';
 import {
   client,
   inPage,
@@ -12,26 +13,29 @@ import {
 } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+async function send(page: Page, op: 'Put' | 'Get' | 'Delete', key: string, value?: string): Promise<void> {
+  await client(page).getByLabel('Key').fill(key);
+  if (value !== undefined) await client(page).getByLabel('Value', { exact: true }).fill(value);
+  await client(page).getByRole('button', { name: op, exact: true }).click();
+}
+
 test('the Storage view shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
   page,
 }) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
   await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
-  await expect(engine).toContainText('no SSTables yet');
+  await expect(engine).toContainText('No SSTables yet');
   await inPage(page, (lab) => lab.put('pen', 1, { w: 3 }));
   await expect(engine).toContainText('of 16.0 KiB');
-  await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
+  await press(page, 'Flush now');
   await expect(engine.locator('[data-table]').first()).toBeVisible();
-  await expect(engine).toContainText('new file, sorted by key');
+  await expect(engine).toContainText('new, sorted');
 
-  await inPage(page, (lab) => lab.get('fill2', { via: 'n1' }));
+  await inPage(page, (lab) => lab.put('ink', 2, { w: 3 }));
   const view = page.locator('[data-view=storage]');
-  await expect(view.locator('[data-headline]')).toContainText('found “fill2” in');
-  await expect(engine.locator('[data-entry="d/fill2"]').first()).toBeVisible();
-  await page.getByRole('button', { name: 'Show n1' }).click();
-  await page.getByLabel('Key to follow').fill('zzz');
-  await expect(view.locator('[data-headline]')).toContainText('n1 would not find “zzz”');
 
   await showDetails(page);
   await view.getByRole('button', { name: 'Crash n1' }).click();
@@ -42,67 +46,46 @@ test('the Storage view shows memtable flushes, and a kill loses the memtable but
   await expect(view).toContainText('its disk is empty');
 });
 
-test('the Storage view shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
+test('a user makes two SSTables of their own keys, sees a get skip one, and compacts them (rule 36)', async ({
   page,
 }) => {
-  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
+  await openQuiet(page);
   await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
-  const caption = page.locator('[data-caption]');
-  await page.getByRole('button', { name: 'Write until n1 compacts' }).click();
-  await expect(engine.locator('[data-compaction=input]')).toHaveText(Array(4).fill(/deleted/));
-  await expect(engine.locator('[data-fate=kept]')).toHaveCount(8);
-  await expect(engine.locator('[data-fate=dropped]').first()).toContainText(/^\w+\d\d €,.*dropped$/);
-  await expect(caption).toHaveText(/^n1 has merged 4 SSTables into \d and dropped \d obsolete entries/);
+  for (const [key, value] of Object.entries({ mango: 'ripe', apple: 'red', kiwi: 'green' }))
+    await send(page, 'Put', key, value);
+  await press(page, 'Flush now');
+  await send(page, 'Put', 'mango', 'rotten');
+  await send(page, 'Delete', 'apple');
+  await press(page, 'Flush now');
+  await send(page, 'Get', 'kiwi');
+  await expect(engine.locator('[data-table] [data-step]')).toHaveText([/^Skipped: its Bloom filter/, /^Found/]);
 
   await showDetails(page);
-  await expect(engine).toContainText(/last compaction .* obsolete versions? dropped/);
-  expect((await inPage(page, (lab) => lab.get('fill1'))).siblings).toHaveLength(1);
-
-  await page.getByRole('button', { name: 'Read from an SSTable' }).click();
   const read = page.getByRole('region', { name: 'Last read' });
   await expect(read.getByRole('listitem').last()).toContainText(/SSTable \d+: Found: Bloom filter match; block/);
-  await expect(engine.locator('[data-filter]').filter({ hasText: 'Every tested bit is 1“maybe”' })).toHaveCount(1);
+  await expect(engine.locator('[data-filter]')).toHaveText([/“absent”/, /Every tested bit is 1“maybe”/]);
 
-  await page.setViewportSize({ width: 1366, height: 900 });
-  await page.getByRole('checkbox', { name: /^Details/ }).uncheck(); // its label is then longer
-  const ruledOut = page.getByRole('button', { name: 'Read a ruled-out key' });
-  const disk = page.getByRole('button', { name: 'Disk', exact: true });
-  await expect(async () => {
-    expect((await ruledOut.boundingBox())?.y, 'the tools fit in one row').toBe((await disk.boundingBox())?.y);
-  }).toPass({ timeout: 30_000 });
-  await showDetails(page);
-  await ruledOut.click();
-  await expect(engine.locator('[data-filter]').filter({ hasText: '“absent”' }).first()).toBeVisible();
+  await press(page, 'Compact now');
+  await expect(engine.locator('[data-fate=dropped]')).toHaveText([/^apple red deleted/, /^mango ripe overwritten/]);
+  await expect(engine.locator('[data-fate=kept]')).toHaveText([
+    /^apple tombstone.*10 days/,
+    /^kiwi green/,
+    /^mango rotten/,
+  ]);
+  await expect(page.locator('[data-headline]')).toHaveText('n1 compacted 2 SSTables and dropped 2 obsolete entries');
 
-  // A paused lab is at the end of the get, whose steps are captions like any other.
-  await expect(async () => {
-    await page.getByRole('slider', { name: 'Position in the story' }).press('ArrowLeft');
-    expect(await caption.textContent()).toMatch(/^The Bloom filter of SSTable \d+ says “maybe”, so n1 reads one block/);
-  }).toPass({ intervals: [0] });
-});
-
-test('two presses of “Write until” in a paused lab run in turn, and create no siblings', async ({ page }) => {
-  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
-  await showTab(page, 'Storage');
-  await inPage(page, (lab) => lab.pause());
-  const buttons = page.getByRole('button', { name: /^Write until n1/ });
-  await expect(buttons).toHaveCount(2);
-  await buttons.evaluateAll((all) => {
-    for (const each of all) (each as HTMLElement).click();
-  });
-
-  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'CompactionEnded' }).length)).toBeGreaterThan(0);
-  const siblingCounts = await inPage(page, (lab) =>
-    lab.events().flatMap((event) => (event.kind === 'RequestAnswered' ? event.siblings?.length : [])),
-  );
-  expect(new Set(siblingCounts)).toEqual(new Set([1]));
+  await press(page, 'Undo');
+  await expect(toast(page)).toContainText('Undone: compact n1');
+  await expect(engine.locator('[data-table]')).toHaveCount(2);
 });
 
 test('a flush moves the entries from the memtable into the file, and then nothing moves', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
   await showTab(page, 'Storage');
+  await inPage(page, (lab) => Promise.all(['pen', 'ink'].map((key) => lab.put(key, 1, { w: 3 }))));
+  await expect(page.locator('[data-place=memtable] [data-entry]')).toHaveCount(2);
   await page.evaluate(() => {
     const { animate } = Element.prototype;
     Element.prototype.animate = function record(this: HTMLElement, keyframes, options) {
@@ -111,9 +94,9 @@ test('a flush moves the entries from the memtable into the file, and then nothin
     };
   });
 
-  await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
-  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^fill1/, /^fill2/, /^fill3/]);
-  await expect(page.locator('[data-place=immutable]')).toContainText('emptied, to free its memory');
+  await press(page, 'Flush now');
+  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^ink/, /^pen/]);
+  await expect(page.locator('[data-place=memtable]')).toContainText('Empty: flushed to disk');
   const running = () =>
     page.locator('[data-view=storage]').evaluate((view) => view.getAnimations({ subtree: true }).length);
   await expect.poll(running).toBe(0);
@@ -134,11 +117,11 @@ test('the Storage view shows a read’s path without scrolling, and can show the
     await lab.get('order 157');
   });
   const view = page.locator('[data-view=storage]');
-  await expect(view.locator('[data-step]')).toHaveText([/^Not here/, 'not read', 'not read', 'one block read']);
-  await expect(view.locator('[data-filter]')).toHaveText([/“absent”/, /“absent”/, /“maybe”/]);
+  await expect(view.locator('[data-step]')).toHaveText([/^Not here/, /^Skipped/, /^Skipped/, /^False positive/]);
   await expect(view.locator('[data-step=false-positive]')).toBeInViewport({ ratio: 1 });
 
   await showDetails(page);
+  await expect(view.locator('[data-filter]')).toHaveText([/“absent”/, /“absent”/, /“maybe”/]);
   await expect(view.locator('[data-part=bloom]').last()).toHaveText(/^Bits of block \d+$/);
   await view.getByText('last flush').getByRole('button').first().click();
   await expect(view.locator('[data-table]')).toHaveCount(2);

@@ -99,10 +99,11 @@ test('every step of the documented tour works', async ({ page }) => {
 
   await showTab(page, 'Storage');
   const storage = stageView(page, 'Storage');
-  await tourButton(storage, 'Write until n3 flushes').click();
+  await tourButton(storage, 'Flush now').click();
   await expect(storage.locator('[data-table]').first()).toBeVisible();
   await showDetails(page);
-  await tourButton(storage, 'Read from an SSTable').click();
+  await storage.locator('[data-table] [data-entry]').getByRole('button').first().click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(storage).toContainText('Found: Bloom filter match');
   await tourButton(storage, 'Disk').click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();

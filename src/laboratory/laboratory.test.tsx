@@ -7,7 +7,6 @@ import { labTime, nodeId } from '#base/ids.ts';
 import { STAGES, type Stage } from '#base/view-names.ts';
 import { type Comparison, validateComparison } from '#simulator/analysis/comparison/comparison.ts';
 import { summarise } from '#simulator/analysis/comparison/report.ts';
-import { writeUntil } from './actions/sample-data';
 import { OutcomeTable } from './compare/outcome-table';
 import { ShareComparisonDialog } from './compare/share-comparison-dialog';
 import { useResults } from './compare/use-results';
@@ -151,7 +150,7 @@ describe('the controls', () => {
     await lab.client('phone').put('user:42', 'Ada'); // on n3, n5 and n4
     await expect.element(page.getByText('Where user:42 is stored')).toBeVisible();
     await page.getByRole('radio', { name: 'Storage' }).click();
-    await expect.element(button('Write until n3 flushes')).toBeVisible();
+    await expect.element(button('Crash n3')).toBeVisible();
   });
 
   it('Enter in the key search prefers an exact match to an earlier key that contains it', async () => {
@@ -240,7 +239,11 @@ describe('the outcomes of a comparison', () => {
 describe('the text of a recording', () => {
   it('the playing time waits for the captions of a compaction’s keys', async () => {
     const lab = await createLab({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 8192 });
-    await writeUntil(lab, nodeId('n1'), 'compaction');
+    for (const value of ['pen', 'ink']) {
+      await lab.client('phone').put('cart', value);
+      await lab.flush('n1');
+    }
+    await lab.compact('n1');
     await lab.speed('auto');
     let startLoading: (() => void) | undefined;
     compactionsOf(lab).loaded = new Promise((resolve) => {

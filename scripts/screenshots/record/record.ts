@@ -65,10 +65,18 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   await page.evaluate(async () => (await window.ringside?.create({}, { executor: 'in-process', seed: 1 }))?.play());
   await page.goto(`${address}#stage=storage`);
   await page.setViewportSize({ width, height: 650 });
-  for (const name of ['Write until n1 flushes', 'Write until n1 flushes', 'Read from an SSTable']) {
-    await page.getByRole('button', { name }).click();
-    await page.waitForTimeout(12_000); // until its steps have been narrated
-  }
+  await page.evaluate(async () => {
+    const lab = window.ringside;
+    const phone = lab?.client('phone');
+    for (const [key, value] of Object.entries({ mango: 'ripe', apple: 'red', kiwi: 'green' }))
+      await phone?.put(key, value);
+    await lab?.flush('n1');
+    await phone?.put('mango', 'rotten');
+    await phone?.delete('apple');
+    await lab?.flush('n1');
+  });
+  await page.getByRole('button', { name: 'Compact now' }).click();
+  await page.getByRole('heading', { name: /^n1 compacted/ }).waitFor({ timeout: 120_000 });
   await saveScreenshot('storage');
   await page.setViewportSize({ width: 1200, height: 650 });
   for (const [name, hash, ready] of [

@@ -7,7 +7,6 @@ import { addTime, type LabTime, labTime, nodeId } from '#base/ids.ts';
 import { pick, randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
 import { parseStage, STAGES, type Stage } from '#base/view-names.ts';
-import { writeUntil } from '#laboratory/actions/sample-data.ts';
 import { nodesInView } from '#laboratory/context/nodes.ts';
 import { firstChoice } from '#laboratory/playback/choice.ts';
 import { narrated } from '#laboratory/playback/narrated.ts';
@@ -27,10 +26,10 @@ import { headlineOf, merkleModel, merkleSubject } from '#laboratory/views/merkle
 import { levelOf } from '#laboratory/views/merkle/merkle-scene.ts';
 import { messagesModel } from '#laboratory/views/messages/messages-model.ts';
 import { networkModel } from '#laboratory/views/network/scene/network-model.ts';
-import { layOutCompaction } from '#laboratory/views/storage/compaction-layout.ts';
 import { CompactionLoader } from '#laboratory/views/storage/compaction-loader.ts';
 import { layOutEngine } from '#laboratory/views/storage/storage-layout.ts';
 import { engineQuery, storageModel, storageStep, storageSubject } from '#laboratory/views/storage/storage-model.ts';
+import { entriesOf, withCompaction } from '#laboratory/views/storage/storage-picture.ts';
 import { trafficModel } from '#laboratory/views/traffic/traffic-model.ts';
 import { layoutGraph } from '#laboratory/views/versions/version-layout.ts';
 import { versionsModel } from '#laboratory/views/versions/versions-model.ts';
@@ -184,25 +183,25 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
   async storage(moment, { inspect, compactions }) {
     const node = storageNode(moment, moment.selection, false);
     assert(node !== undefined);
-    const choices = { asked: storageSubject(moment, node), omitted: ['entries'] as const };
+    const choices = { asked: storageSubject(moment, node) };
     const result = await inspect(engineQuery(choices.asked), moment.at);
     const snapshot = storageModel(moment, choices, { result });
-    const { headline, compaction, mergeStep = 0, readStep = -1 } = storageStep(moment, choices, snapshot, compactions);
+    const { headline, compaction, mergeStep = 0, readStep } = storageStep(moment, choices, snapshot, compactions);
     assert(result !== undefined && snapshot.engine !== undefined && headline !== undefined);
 
     const { picture } = snapshot.engine;
     const says = [headline, picture];
     if (compaction === undefined) {
       const { cards } = layOutEngine(picture, headline, [], ROOM);
-      const searched = cards.find(({ place }) => place === picture.read?.steps[readStep]?.place);
+      const searched = cards.find(({ place }) => place === picture.read?.steps[readStep?.step ?? -1]?.place);
       return { shows: [headline.node, `key ${choices.asked.key}`, `place ${searched?.place}`], says };
     }
 
-    const tables = compaction.inputs.map(({ table }) => table);
-    const { inputs, before } = layOutCompaction(tables, compaction.keys, ROOM);
+    const inputs = withCompaction(picture, compaction, mergeStep).levels[0]?.tables ?? [];
     const { key, entries } = compaction.keys[mergeStep - 1] ?? {};
-    const isPlaced = entries?.every(({ entry }) => before.has(entry.sequence));
-    return { shows: [headline.node, `${inputs.size} inputs`, isPlaced && `key ${key?.slice(2)}`], says };
+    const listed = inputs.flatMap(entriesOf).map(({ sequence }) => sequence);
+    const isPlaced = entries?.every(({ entry }) => listed.includes(entry.sequence));
+    return { shows: [headline.node, `${inputs.length} inputs`, isPlaced && `key ${key?.slice(2)}`], says };
   },
 };
 
@@ -353,7 +352,14 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     },
     storage: async () => {
       const node = replicaOf(key);
-      await scene({ stage: 'storage', node }, () => writeUntil(lab, node, 'compaction'));
+      await scene({ stage: 'storage', node }, async () => {
+        for (const value of ['old', 'new']) {
+          const { context } = await lab.get(key ?? '', { via: node });
+          await lab.put(key ?? '', value, { via: node, ...(context && { context }) });
+          await lab.flush(node);
+        }
+        await lab.compact(node);
+      });
       await scene({ stage: 'storage', node }, () => lab.client('phone').get(key ?? '', { via: node }));
     },
   };

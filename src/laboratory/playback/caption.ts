@@ -14,8 +14,6 @@ import { type Caption, isReplaying, NO_CAPTION, type Now, type Playback } from '
 const OUTDATED_US = 20_000;
 /** In a large cluster these replace the caption at once, because the grid already shows what they describe. */
 const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
-/** While a memtable is being filled, its caption is extended by this much at a time. */
-const FILLING_MS = 200;
 /** A replay that is further ahead of its caption has jumped. */
 const MAX_LATE_CAPTIONS = 8;
 
@@ -105,16 +103,7 @@ export function neighbour(beats: readonly Beat[], current: Beat | undefined, dir
 }
 
 /** Carries the caption over to the present story and playhead. */
-export function followStory(playback: Playback, now: Now): Caption {
-  const caption = carryOver(playback, now);
-
-  // These writes run ahead of the captions, so those of their flushes would describe a picture that has passed.
-  const isFilling = playback.queue.actions.some(({ kind, state }) => kind === 'batch' && state === 'sent');
-  if (!isFilling || caption.current?.kind !== 'memtable-filling' || caption.readAtMs > now.ms) return caption;
-  return { ...caption, readAtMs: now.ms + FILLING_MS };
-}
-
-function carryOver({ caption, story: before, page }: Playback, now: Now): Caption {
+export function followStory({ caption, story: before, page }: Playback, now: Now): Caption {
   const { story } = now;
   const { position } = now.page;
   if (story === undefined) return NO_CAPTION;

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { labTime, nodeId } from '#base/ids.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { captureRun, parseRun, serialiseRun, type ViewChange } from '#simulator/lab/runs/run-file.ts';
-import { writeUntil } from '../actions/sample-data';
 import { eventsBefore } from '../state/view-at';
 import { subjectOfCaption } from '../views/view-table';
 import { Narrator } from './narrator';
@@ -50,7 +49,7 @@ it('gives each caption its key and its view, even if the view changed while the 
 it('keeps a flush, and one round of gossip, through a long pause', { tags: 'long' }, async () => {
   const { lab, open, moments } = await openLecture();
   open('storage');
-  await writeUntil(lab, nodeId('n1'), 'flush');
+  await lab.flush('n1');
   open('gossip');
   await lab.runFor(1_500_000);
 

@@ -6,7 +6,6 @@ import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
-import { writeUntil } from '../actions/sample-data';
 import type { ConfigInput } from '../context/page-context';
 import type { DiagramPart } from '../guidance/parts';
 import { MainDiagram, useScreen } from '../screen/use-screen';
@@ -244,7 +243,8 @@ describe('Storage', () => {
 
   it('a Bloom filter that rules a key out names a bit that is 0', async () => {
     const lab = await createLab(ONE_NODE);
-    await writeUntil(lab, node, 'flush');
+    for (const key of ['fill1', 'fill2', 'fill3']) await lab.put(key, 'pen');
+    await lab.flush(node);
 
     // The first bit that a read tests is often the 0. The test needs a read that has passed a 1.
     const verdict = page.getByText(/^Bit \d+ is 0$/);

@@ -1,10 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
-import { randomStream } from '#base/random.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
-import { excerptOf } from './compaction-excerpt';
-import { layOutCompaction } from './compaction-layout';
+import { excerptOf, isDropped } from './compaction-excerpt';
 
 const node = nodeId('n1');
 
@@ -26,7 +23,7 @@ async function compact(keys: number, valueBytes: number) {
     const after = await inspect();
     await lab.close();
     return {
-      compaction: { inputs, outputs, at: lastMerge.at, hasEnded: true },
+      compaction: { inputs, outputs, at: lastMerge.at },
       before,
       after,
     };
@@ -41,22 +38,11 @@ it.each([
   { tags: 'long' },
   async (_, count, bytes) => {
     const { compaction, before, after } = await compact(count, bytes);
-    const keys = excerptOf(compaction, before, after, 6);
+    const { keys } = excerptOf(compaction, before, after, 6);
 
     expect(keys).toHaveLength(6);
     expect(keys.some(({ entries }) => entries.length > 1)).toBe(true);
-    for (const { entries } of keys) expect(entries.map(({ isKept }) => isKept)).toEqual(entries.map((_, i) => i === 0));
-    expect(excerptOf(compaction, after, after, 6)).toEqual([]); // the inputs are gone
-
-    const random = randomStream(1, 'compaction layout');
-    for (let trial = 0; trial < 50; trial++) {
-      const layout = layOutCompaction(
-        compaction.inputs.map(({ table }) => table),
-        keys,
-        randomRoom(random),
-      );
-      expect(layoutProblems(layout, [...layout.inputs.values(), layout.output])).toEqual([]);
-      expect(layoutProblems(layout, [...layout.before.values(), ...layout.after.values()])).toEqual([]);
-    }
+    for (const { entries } of keys) expect(entries.map(isDropped)).toEqual(entries.map((_, i) => i > 0));
+    expect(excerptOf(compaction, after, after, 6).keys).toEqual([]); // the inputs are gone
   },
 );

@@ -1,10 +1,11 @@
 // Paints a log, memtable or SSTable, with what the displayed operation did there.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { DiagramPart } from '../../guidance/parts';
+import { MainDiagram } from '../../screen/use-screen';
 import { inBox, units } from '../picture/picture';
 import { moving } from '../picture/picture-motion';
 import { EntryList } from './entry-list';
@@ -41,18 +42,19 @@ const LOOKS: Readonly<Record<ReadStep['outcome'], typeof PASSED>> = {
 const WRITTEN = 'border-accent ring-1 ring-accent';
 /** A narrower memtable has no room for its size beside its title and its button. */
 const MIN_SIZED_WIDTH = 520;
-export const FRAME = 'flex flex-col rounded-[0.6em] border-[0.08em] px-2.5 py-0.5';
+export const FRAME = 'flex flex-col rounded-[0.6em] border-[0.08em] px-2.5 py-px';
 export const LINE = 'h-5.25 shrink-0 truncate text-xs leading-5.25';
 
 export function EngineCard(props: EngineCardProps) {
   const { picture, headline, omitted, placed, onSelect } = props;
   const { place, box } = placed;
+  const isGuided = useContext(MainDiagram);
   const table = picture.levels.flatMap(({ tables }) => tables).find((each) => each.table === place);
   const card = place === 'log' || place === 'memtable' || place === 'immutable' ? picture[place] : table;
   if (card === undefined) return <ErasedMemtable {...props} />;
 
   const step = picture.read?.steps.find((each) => each.place === place);
-  const verdict = table && verdictOf(props, table, step);
+  const verdict = table && verdictOf(props, table, step, isGuided);
   const tag = tagOf(props, table);
   const isDeleted = table?.role === 'input' && picture.merge?.isDone;
   const isWritten =
@@ -62,6 +64,9 @@ export function EngineCard(props: EngineCardProps) {
 
   const kind = table ? `table level:${table.level}` : place === 'log' ? 'log' : 'memtable';
   const parts = [kind, step?.outcome === 'false-positive' && step.outcome, table?.role === 'output' && 'compaction'];
+  const isActive = picture.read
+    ? step !== undefined && step === picture.read.steps.at(-1)
+    : isWritten && place !== 'log' && !picture.merge;
   const inQuestion = headline.kind === 'put' ? headline.entry.key : (picture.focus ?? '');
   // While a read is on its way, a card that lists only its key does not give away what it will find.
   const isConcealed =
@@ -71,6 +76,7 @@ export function EngineCard(props: EngineCardProps) {
     <div
       {...moving(`card ${place}`)}
       data-place={place}
+      data-active={isActive ? '' : undefined}
       data-table={table?.table}
       data-compaction={table?.role}
       data-part={parts.filter(Boolean).join(' ')}
@@ -107,6 +113,7 @@ function verdictOf(
   { picture, omitted, progress }: EngineCardProps,
   { passedAfter }: TableCard,
   step: ReadStep | undefined,
+  isGuided: boolean,
 ) {
   if (picture.read === undefined) return undefined;
   if (step !== undefined) {
@@ -116,9 +123,9 @@ function verdictOf(
 
   if (passedAfter !== undefined) {
     const isPassed = progress === undefined || progress.step + Number(progress.hasPassed) > passedAfter;
-    return isPassed
-      ? { outcome: 'out-of-range', look: SKIPPED, texts: ['Skipped', 'the key is outside its key range'] }
-      : undefined;
+    // The course's problems call a table skipped only if its Bloom filter rules the key out.
+    const texts = isGuided ? ['Not searched', 'key out of range'] : ['Skipped', 'the key is outside its key range'];
+    return isPassed ? { outcome: 'out-of-range', look: isGuided ? UNTOUCHED : SKIPPED, texts } : undefined;
   }
   return progress
     ? undefined
@@ -134,7 +141,7 @@ function tagOf(
   if (table?.role === 'output') return 'new, from the merge';
   if (headline.kind === 'down' && !headline.isEmpty) return 'survived the crash';
   if (headline.kind === 'replayed' && place === 'memtable') return 'refilled from the log';
-  if (headline.kind === 'flushed' && place === headline.table) return 'new, sorted by key';
+  if (headline.kind === 'flushed' && place === headline.table) return 'new, sorted';
   if (typeof place !== 'number') return undefined;
 
   if (headline.kind === 'compacting' && picture.compacting.includes(place)) return 'compacting';

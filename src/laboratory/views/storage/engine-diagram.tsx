@@ -1,29 +1,30 @@
 // Paints one engine: its two zones, their cards, and the arrows of the operation that the headline names.
 
-import { type ReactNode, useContext, useLayoutEffect } from 'react';
+import { type ReactNode, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { groupBy } from '#base/collections.ts';
 import type { LabTime } from '#base/ids.ts';
 import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { isClientRecord, type StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
-import type { Size } from '../../browser/use-size';
+import { frameClock } from '../../browser/frame-clock';
 import { ignoreDoubleClick } from '../../browser/single-click';
+import type { Size } from '../../browser/use-size';
 import { Button } from '../../components/button';
-import { useViewSelector } from '../../context/lab-context';
+import { useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import type { DiagramPart } from '../../guidance/parts';
 import { MainDiagram, useScreen } from '../../screen/use-screen';
 import { isLoaded } from '../../selectors/running-load';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
-import { moving, useSteps } from '../picture/picture-motion';
+import { MOVE_MS, moving, useSteps } from '../picture/picture-motion';
 import { EngineCard } from './engine-card';
 import { ListedEntries } from './entry-list';
 import { FilterCard } from './filter-card';
 import { withoutHiddenParts } from './shown-storage';
-import { arrowsOf } from './storage-arrows';
+import { type Arrows, arrowsOf } from './storage-arrows';
 import { type EngineLayout, filterOf, layOutEngine, type Vacancy } from './storage-layout';
 import type { StorageStep } from './storage-model';
 import { allListedEntries, entriesOf, type StoragePicture, withCompaction } from './storage-picture';
-import { describeEngine } from './storage-text';
+import { describeEngine, waitText } from './storage-text';
 
 export interface EngineScene extends StorageStep {
   readonly headline: StorageHeadline;
@@ -57,7 +58,8 @@ function usePlayedOperation({ scene, omitted, onPlaying }: EngineDiagramProps) {
   const { picture, headline, at, compaction, mergeStep, readStep } = scene;
   const isGuided = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const shownAt = (step: number) => withoutHiddenParts(compaction ? withCompaction(picture, compaction, step) : picture, omitted);
+  const shownAt = (step: number) =>
+    withoutHiddenParts(compaction ? withCompaction(picture, compaction, step) : picture, omitted);
   const laidOut = shownAt(Number.POSITIVE_INFINITY);
   const { read } = laidOut;
 
@@ -66,7 +68,8 @@ function usePlayedOperation({ scene, omitted, onPlaying }: EngineDiagramProps) {
   const narrated = compaction ? mergeStep : readStep?.step;
   const step = isGuided && !isBusy ? played : (narrated ?? last);
   const hasPassed = isGuided || readStep?.hasPassed !== false;
-  const passesMore = !hasPassed && laidOut.levels.some(({ tables }) => tables.some((each) => each.passedAfter === step));
+  const passesMore =
+    !hasPassed && laidOut.levels.some(({ tables }) => tables.some((each) => each.passedAfter === step));
   const isPlaying = step < last || passesMore;
   useLayoutEffect(() => onPlaying(isPlaying), [isPlaying, onPlaying]);
 
@@ -74,6 +77,28 @@ function usePlayedOperation({ scene, omitted, onPlaying }: EngineDiagramProps) {
   if (!isPlaying || read === undefined) return { laidOut, painted: laidOut };
   const painted = { ...laidOut, read: { ...read, steps: read.steps.slice(0, step + 1) } };
   return { laidOut, painted, progress: { step, hasPassed } };
+}
+
+/** In a small window the picture scrolls, and follows the card or entry that is marked `data-active`. */
+function useScrollToActive(moment: string | undefined) {
+  const wrapper = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const active = moment === undefined ? undefined : wrapper.current?.querySelector('[data-active]');
+    const scroller = wrapper.current?.closest('.overflow-y-auto');
+    if (!active || !scroller) return;
+
+    // Unlike `scrollIntoView`, this leaves the page around an embed alone.
+    const timer = setTimeout(
+      () => {
+        const [box, window] = [active.getBoundingClientRect(), scroller.getBoundingClientRect()];
+        const top = Math.min(box.top - window.top, Math.max(0, box.bottom - window.bottom));
+        scroller.scrollBy({ top, behavior: frameClock.reducedMotion.matches ? 'auto' : 'smooth' });
+      },
+      frameClock.reducedMotion.matches ? 0 : MOVE_MS,
+    );
+    return () => clearTimeout(timer);
+  }, [moment]);
+  return wrapper;
 }
 
 export function EngineDiagram(props: EngineDiagramProps) {
@@ -90,9 +115,16 @@ export function EngineDiagram(props: EngineDiagramProps) {
   const options = { showsFilters, isSteady: !isGuided };
   const fitted = useFitted(room, (within) => layOutEngine(laidOut, headline, omitted, within, options));
   const { layout } = fitted;
-  const { arrows, turns, label } = arrowsOf(layout, laidOut, headline);
   const steps = picture.read?.steps ?? [];
   const tables = picture.levels.flatMap((level) => level.tables);
+  const moment = [
+    headline.kind,
+    'name' in headline && headline.name,
+    scene.at,
+    steps.length,
+    picture.merge?.current,
+  ].join();
+  const wrapper = useScrollToActive(isGuided || isBusy || layout.isWide ? undefined : moment);
 
   // The button that leads on stands out.
   const hasWrites = [picture.memtable, picture.immutable].flatMap(entriesOf).some(isClientRecord);
@@ -106,56 +138,81 @@ export function EngineDiagram(props: EngineDiagramProps) {
       .map((placed) => {
         const table = tables.find((each) => filterOf(each.table) === placed.place);
         if (table === undefined)
-          return <EngineCard key={placed.place} {...{ picture, headline, omitted, onSelect, placed, progress }} button={flush} />;
+          return (
+            <EngineCard
+              key={placed.place}
+              {...{ picture, headline, omitted, onSelect, placed, progress }}
+              button={flush}
+            />
+          );
 
         const step = steps.find(({ place }) => place === table.table);
         const isPassed = picture.read !== undefined && progress === undefined;
-        return <FilterCard key={placed.place} {...{ placed, step, table, isPassed }} hasBits={!omitted.includes('bloom')} />;
+        return (
+          <FilterCard key={placed.place} {...{ placed, step, table, isPassed }} hasBits={!omitted.includes('bloom')} />
+        );
       });
 
   return (
     <ListedEntries value={groupBy(allListedEntries(laidOut), ({ key }) => key)}>
-      <Picture
-        fitted={fitted}
-        isStill={isBusy}
-        role="group"
-        aria-label={describeEngine(headline.node, picture, layout)}
-        className={isGuided ? '' : 'mt-0'}
-      >
-        <MemoryZone layout={layout} />
-        {cardsIn('memory')}
-        <DiskZone {...{ layout, omitted }} tables={tables.length} button={compact} />
-        {cardsIn('disk')}
-        {layout.vacancies.map(({ awaits, box }) => (
-          <p
-            key={awaits}
-            style={inBox(box)}
-            className="grid place-content-center rounded-[0.6em] border border-dashed border-field-line px-4 text-center text-sm whitespace-normal text-ink-2"
-          >
-            {vacancyText(awaits, tables.length, controls !== undefined)}
-          </p>
-        ))}
-        <Lines size={layout}>
-          {arrows
-            .filter((_, i) => (turns?.[i] ?? 0) <= steps.length)
-            .map((points) => (
-              <Arrow key={JSON.stringify(points)} data-arrow="" points={points} colour="var(--accent)" />
-            ))}
-        </Lines>
-        {label && (
-          <b
-            {...moving(label.text)}
-            role="img"
-            aria-label={`Operation: ${label.text}`}
-            style={inBox(label.box)}
-            className="text-center text-accent"
-          >
-            {label.text}
-          </b>
-        )}
-      </Picture>
+      <div ref={wrapper} className="flex grow flex-col">
+        <Picture
+          fitted={fitted}
+          isStill={isBusy}
+          role="group"
+          aria-label={describeEngine(headline.node, picture, layout)}
+          className={isGuided ? '' : 'mt-0'}
+        >
+          <MemoryZone layout={layout} />
+          {cardsIn('memory')}
+          <DiskZone {...{ layout, omitted }} tables={tables.length} button={compact} />
+          {cardsIn('disk')}
+          {layout.vacancies.map(({ awaits, box }) => (
+            <p
+              key={awaits}
+              style={inBox(box)}
+              className="grid place-content-center rounded-[0.6em] border border-dashed border-field-line px-4 text-center text-sm whitespace-normal text-ink-2"
+            >
+              {vacancyText(awaits, tables.length, controls !== undefined)}
+            </p>
+          ))}
+          <OperationArrows layout={layout} route={arrowsOf(layout, laidOut, headline)} steps={steps.length} />
+        </Picture>
+      </div>
+      {!isGuided && !layout.isWide && <TombstoneNote picture={picture} />}
       {!omitted.includes('legend') && <Legend picture={picture} />}
     </ListedEntries>
+  );
+}
+
+interface OperationArrowsProps {
+  readonly layout: EngineLayout;
+  readonly route: Arrows;
+  /** How many steps the read has taken. */
+  readonly steps: number;
+}
+
+function OperationArrows({ layout, route: { arrows, turns, label }, steps }: OperationArrowsProps) {
+  const drawn = arrows.filter((_, i) => (turns?.[i] ?? 0) <= steps);
+  return (
+    <>
+      <Lines size={layout}>
+        {drawn.map((points) => (
+          <Arrow key={JSON.stringify(points)} data-arrow="" points={points} colour="var(--accent)" />
+        ))}
+      </Lines>
+      {label && (
+        <b
+          {...moving(label.text)}
+          role="img"
+          aria-label={`Operation: ${label.text}`}
+          style={inBox(label.box)}
+          className="text-center text-accent"
+        >
+          {label.text}
+        </b>
+      )}
+    </>
   );
 }
 
@@ -168,13 +225,23 @@ function vacancyText(awaits: Vacancy['awaits'], tables: number, isOperated: bool
     case 'second':
       return 'Overwrite or delete a key, and flush again for another SSTable.';
     case 'merged':
-      return tables < 2 ? 'A compaction merges SSTables here.' : 'Get a key to see which files it skips. “Compact now” merges them here.';
+      return tables < 2
+        ? 'A compaction merges SSTables here.'
+        : 'Get a key to see which files it skips. “Compact now” merges them here.';
     default:
       return 'The next flush writes its SSTable here.';
   }
 }
 
-function EngineButton({ label, isNext, onPress }: { readonly label: string; readonly isNext: boolean; readonly onPress: () => void }) {
+function EngineButton({
+  label,
+  isNext,
+  onPress,
+}: {
+  readonly label: string;
+  readonly isNext: boolean;
+  readonly onPress: () => void;
+}) {
   return (
     <Button
       data-controls=""
@@ -215,7 +282,7 @@ function DiskZone({ layout: { disk, isWide, cards }, omitted, tables, button }: 
         style={inBox(disk)}
         className="rounded-[0.7em] bg-(--group) pr-4.75 pl-3.5"
       >
-        <div className={`flex items-center gap-3 ${button ? 'h-10.5' : 'h-7.5'}`}>
+        <div className={`flex items-center gap-3 ${button ? 'h-9.5' : 'h-7.5'}`}>
           <p aria-hidden className="mr-auto">
             <b>Disk</b> {isWide && <span className="text-xs text-ink-2">survives a crash</span>}
           </p>
@@ -225,6 +292,18 @@ function DiskZone({ layout: { disk, isWide, cards }, omitted, tables, button }: 
           {button}
         </div>
       </div>
+    )
+  );
+}
+
+/** A narrow row has no room for this. */
+function TombstoneNote({ picture }: { readonly picture: StoragePicture }) {
+  const { tombstoneGraceMs } = useLab().config;
+  return (
+    allListedEntries(picture).some(isClientTombstone) && (
+      <p className="mt-2 text-ink-2">
+        A tombstone is kept for a grace period of {waitText(tombstoneGraceMs)}, in case a replica missed the delete.
+      </p>
     )
   );
 }

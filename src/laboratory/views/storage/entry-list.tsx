@@ -55,7 +55,7 @@ export function EntryList({ card, placed, picture, only, emptyText, isFound, onS
   const [isExpanded, setExpanded] = useState(false);
   const listed = useContext(ListedEntries);
   const { listing } = card;
-  const quiet = 'text-sm leading-7 whitespace-normal text-ink-2';
+  const quiet = 'pt-0.75 text-sm whitespace-normal text-ink-2';
   if (listing === undefined) return <p className={quiet}>{card.entries ? entriesText(card.entries) : card.size}</p>;
   if ('unlisted' in listing) {
     return (
@@ -68,12 +68,13 @@ export function EntryList({ card, placed, picture, only, emptyText, isFound, onS
     );
   }
 
-  const { place, lines, columns, box } = placed;
+  const { place, lines, box } = placed;
   const count = entryCount(card);
   const isPartial = only === undefined && (listing.hasEarlier || listing.hasLater);
   const entries = only === undefined ? listing.entries : listing.entries.filter(({ key }) => key === only).slice(-1);
   if (entries.length === 0) return <p className={quiet}>{count ? entriesText(count) : isPartial ? '' : emptyText}</p>;
 
+  const columns = Math.min(placed.columns, Math.ceil((entries.length + Number(isPartial)) / lines));
   const cells = lines * columns;
   const fitting = entries.length <= cells && !isPartial ? entries.length : Math.max(1, cells - 1);
   const shown = isExpanded ? entries : chooseEntries(entries, fitting, picture, place === 'log');
@@ -90,7 +91,11 @@ export function EntryList({ card, placed, picture, only, emptyText, isFound, onS
 
   return (
     <ul
-      style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+      style={{
+        gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
+        // Sorted keys read downwards.
+        ...(!isExpanded && { gridAutoFlow: 'column', gridTemplateRows: `repeat(${lines}, auto)` }),
+      }}
       className={`-mx-0.5 grid min-h-0 content-start gap-x-1 text-sm ${isExpanded ? 'overflow-y-auto' : ''}`}
     >
       {shown.map((entry, i) => (
@@ -172,9 +177,9 @@ function EntryRow(props: EntryRowProps) {
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
   const isFocus = entry.key === picture.focus;
 
-  const word = describeRecord(entry);
+  const word = describeRecord(entry, room);
   const valueWidth = estimateWidth(word ?? entry.value?.siblings[0]?.value?.preview ?? '', ROW_FONT);
-  const noteRoom = room - Math.min(valueWidth, fate === undefined || word ? MIN_VALUE_WIDTH : MIN_VALUE_WIDTH / 3);
+  const noteRoom = room - (word ? valueWidth : Math.min(valueWidth, fate ? MIN_VALUE_WIDTH / 2 : MIN_VALUE_WIDTH));
   const note = notes.find((text) => estimateWidth(text, FONT.small) <= noteRoom);
   const isDropped = fate !== undefined && fate !== 'kept';
 
@@ -184,13 +189,14 @@ function EntryRow(props: EntryRowProps) {
     place === 'log' || fate === 'kept' ? moving(`${place} ${id}`) : moving(id, { turn: picture.merge ? 0 : turn });
   const isOutput = 'role' in card && card.role === 'output';
   const isMerging = entry.key === picture.merge?.current && typeof place === 'number';
-  const keyClass = `shrink-0 truncate text-left ${key === undefined ? 'text-ink-2' : 'font-semibold'}`;
+  const keyClass = `${word ? 'min-w-0' : 'shrink-0'} truncate text-left ${key === undefined ? 'text-ink-2' : 'font-semibold'}`;
   const keyStyle = { width: units(keyWidth) };
 
   return (
     <li
       {...motion}
       data-entry={entry.key}
+      data-active={isMerging || (isDropped && picture.merge?.isDone) ? '' : undefined}
       data-fate={isDropped ? 'dropped' : isOutput ? 'kept' : undefined}
       data-part={`entry${isTombstone ? ' tombstone' : ''}${isFocus ? ' key' : ''}`}
       title={notes[0]}
@@ -212,11 +218,11 @@ function EntryRow(props: EntryRowProps) {
           {children}
         </span>
       )}{' '}
-      <span className={`flex min-w-0 flex-1 ${isDropped ? 'line-through' : ''}`}>
+      <span className={`flex ${word ? 'shrink-0 grow' : 'min-w-0 flex-1'} ${isDropped ? 'line-through' : ''}`}>
         {word === undefined ? (
           <EntryValue entry={entry} width={room - (note ? estimateWidth(note, FONT.small) : 0)} />
         ) : (
-          <i className="truncate pr-0.5">{word}</i>
+          <i>{word}</i>
         )}
       </span>{' '}
       {notes.length > 0 && (
@@ -227,8 +233,9 @@ function EntryRow(props: EntryRowProps) {
 }
 
 /** Returns undefined for a record with values. */
-function describeRecord(entry: Entry): string | undefined {
-  if (entry.value === undefined) return clientKeyOfRecord(entry.key) === undefined ? 'deleted' : 'engine tombstone';
+function describeRecord(entry: Entry, room: number): string | undefined {
+  if (entry.value === undefined && clientKeyOfRecord(entry.key) === undefined) return 'deleted';
+  if (entry.value === undefined) return room > 2 * MIN_VALUE_WIDTH ? 'engine tombstone' : 'tombstone';
   if (isClientTombstone(entry)) return 'tombstone';
   return entry.value.versions === 0 ? `${entry.value.bytes} B` : undefined;
 }

@@ -33,7 +33,7 @@ export function FilterCard({ placed, table, step, isPassed, hasBits }: FilterCar
       data-filter={table.table}
       data-part={`filter${step?.outcome === 'false-positive' ? ' false-positive' : ''}`}
       style={inBox(placed.box)}
-      className={`${FRAME} bg-panel ${step === undefined ? 'border-line-strong' : isAbsent ? 'border-ink-2' : 'border-accent ring-1 ring-accent'}`}
+      className={`${FRAME} bg-panel py-1! ${step === undefined ? 'border-line-strong' : isAbsent ? 'border-ink-2' : 'border-accent ring-1 ring-accent'}`}
     >
       <h3 className={`h-5.25 shrink-0 truncate font-bold ${placed.box.width < ROOMY_WIDTH ? 'text-xs' : ''}`}>
         Bloom filter<span className="sr-only"> of {table.title}</span>

@@ -5,6 +5,7 @@ import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { DiagramPart } from '../../guidance/parts';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
+import { arrowsOf } from './storage-arrows';
 import { layOutEngine } from './storage-layout';
 import type { Card, StoragePicture, TableCard } from './storage-picture';
 
@@ -21,7 +22,7 @@ function randomEngine(random: RandomStream): readonly [StoragePicture, StorageHe
   const tablesAt = (level: number) =>
     Array.from({ length: random.integer(1, 7) }, (): TableCard => {
       const file = { table: ++files, level, bytes: 1, smallest: 'a', largest: 'z' };
-      return { ...card(), ...file, coversKey: true, span: [0, 1] };
+      return { ...card(), ...file, span: [0, 1] };
     });
 
   const levels = Array.from({ length: random.integer(0, 4) }, (_, level) => ({ level, tables: tablesAt(level) }));
@@ -65,12 +66,11 @@ it('draws every step of a read, with no card overlapped, clipped or crossed by a
   for (let trial = 0; trial < 2000; trial++) {
     const [picture, headline] = randomEngine(random);
     const omitted = PARTS.filter(() => random.chance(0.3));
-    const layout = layOutEngine(picture, headline, omitted, randomRoom(random));
+    const layout = layOutEngine(picture, headline, omitted, randomRoom(random), { isSteady: random.chance(0.5) });
 
-    const { cards, levels, label, vacancy, arrows } = layout;
-    const boxes = [...[...cards, ...levels].map(({ box }) => box), label?.box, vacancy].filter(
-      (box) => box !== undefined,
-    );
+    const { cards, vacancies } = layout;
+    const { arrows, label } = arrowsOf(layout, picture, headline);
+    const boxes = [...cards, ...vacancies, ...(label ? [label] : [])].map(({ box }) => box);
     expect(layoutProblems(layout, boxes, arrows), `trial ${trial}: ${headline.kind}`).toEqual([]);
 
     if (picture.read === undefined || omitted.includes('memtable') || omitted.includes('disk')) continue;

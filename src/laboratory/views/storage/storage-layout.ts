@@ -1,6 +1,6 @@
 // Lays out one engine: memory above disk, and the log beside a row of SSTables for each level.
 
-import type { ReadStep } from '#simulator/trace/headlines/read-steps.ts';
+import { isClientTombstone, type ReadStep } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Size } from '../../browser/use-size';
 import type { DiagramPart } from '../../guidance/parts';
@@ -54,7 +54,7 @@ export interface LayoutOptions {
 }
 
 /** The heights of a card's parts. A memtable's title has room for a button. */
-export const CARD = { frame: 8, title: 28, tallTitle: 36, line: 21, row: 28, slot: 34, range: 10, bloom: 60 } as const;
+export const CARD = { frame: 6, title: 28, tallTitle: 36, line: 21, row: 28, slot: 34, range: 10, bloom: 60 } as const;
 /** A narrower table has its key range below its title, and needs two lines for a read's verdict. */
 export const ROOMY_WIDTH = 370;
 const WIDTH = {
@@ -69,12 +69,14 @@ const WIDTH = {
   passedMemtable: 250,
 } as const;
 const MAX_UNASKED_FILTERS = 3;
-const ZONE = { padding: 8, gap: 8, heading: 30, buttonHeading: 42 } as const;
-export const GAP = { column: 22, row: 24 } as const;
+/** Four tables of level 0 start a compaction. So many are drawn even if they need several rows. */
+const MAX_MERGED_TABLES = 4;
+const ZONE = { padding: 8, gap: 6, heading: 30, buttonHeading: 38 } as const;
+export const GAP = { column: 22, row: 20 } as const;
 /** `enough` lines show that a new SSTable is sorted. */
 const LINES = { least: 2, enough: 5, most: 10 } as const;
-/** A steady memtable has a third line from this height of the room on. */
-const TALL_ROOM = 520;
+/** A steady memtable has one line for each of these heights that the room reaches. */
+const STEADY_ROOMS = [0, 300, 520] as const;
 const VACANCY = { least: 48, most: 150 } as const;
 
 export function layOutEngine(
@@ -84,16 +86,19 @@ export function layOutEngine(
   room: Size,
   options: LayoutOptions = {},
 ): EngineLayout {
-  const request = { picture, headline, omitted, room, ...options, lines: LINES.most as number };
   // A narrow picture scrolls anyway, so fewer lines would gain nothing.
   const least = options.isSteady && room.width < WIDTH.wide ? LINES.enough - 1 : LINES.least;
-  let layout = arrange(request);
-  while (layout.height > room.height + 0.5 && request.lines > least) {
-    request.lines--;
-    layout = arrange(request);
-  }
+  const attempt = (lines: number, deeperLines: number) =>
+    arrange({ picture, headline, omitted, room, ...options, lines, deeperLines });
 
-  return layout;
+  // The deeper levels give way first. They have fewer tables side by side, and so more columns.
+  for (let lines = LINES.most; lines >= least; lines--) {
+    for (const deeperLines of [lines, Math.ceil(lines / 2), Math.max(1, Math.ceil(lines / 3))]) {
+      const layout = attempt(lines, deeperLines);
+      if (layout.height <= room.height + 0.5) return layout;
+    }
+  }
+  return attempt(least, least);
 }
 
 interface Request extends LayoutOptions {
@@ -101,8 +106,9 @@ interface Request extends LayoutOptions {
   readonly headline: StorageHeadline;
   readonly omitted: readonly DiagramPart[];
   readonly room: Size;
-  /** The most lines of entries in a card. */
+  /** The most lines of entries in a card, and in one below the first level. */
   readonly lines: number;
+  readonly deeperLines: number;
 }
 
 /** Whether the card lists its entries. Otherwise it has only that of the key in question. */
@@ -127,11 +133,12 @@ type Columns = ReturnType<typeof columnsOf>;
 const widthOfEach = (count: number, width: number): number => (width + GAP.column) / count - GAP.column;
 
 /** Returns the grid that the fullest of these cards needs, with as few columns as possible. */
-function gridOf({ omitted, lines, picture }: Request, cards: readonly (Card | undefined)[], width: number) {
+function gridOf({ omitted, lines, room, picture }: Request, cards: readonly (Card | undefined)[], width: number) {
   if (!listsEntries(cards[0], omitted)) return { lines: 1, columns: 1, isCut: false };
 
   const longest = Math.max(1, ...cards.map((card) => entriesOf(card).length + Number(isPartial(card))));
-  const most = Math.max(1, Math.floor(width / (picture.merge ? WIDTH.noted : WIDTH.least + 20)));
+  const wide = cards.flatMap(entriesOf).some(isClientTombstone) ? ROOMY_WIDTH : WIDTH.noted;
+  const most = Math.max(1, Math.floor(width / (room.width < WIDTH.wide && !picture.merge ? WIDTH.least + 20 : wide)));
   const columns = Math.min(most, Math.ceil(longest / lines));
   const listed = Math.min(lines, Math.ceil(longest / columns));
   return { lines: listed, columns, isCut: listed * columns < Math.min(longest, LINES.enough) };
@@ -190,15 +197,15 @@ interface Start {
 
 function tableCards(request: Request, levels: readonly Level[], { isWide, left, width, count }: Columns, start: Start) {
   const { picture, headline, omitted, room, isSteady } = request;
-  const rows = levels.flatMap(({ level, tables }) => {
-    const shown = tablesToShow(tables, picture, headline, count);
+  const rows = levels.flatMap(({ level, tables }, depth) => {
+    const shown = tablesToShow(tables, picture, headline, picture.merge ? Math.max(count, MAX_MERGED_TABLES) : count);
     // A lone table of level 0 leaves room for the next. In a lesson, no table is wider than that.
     const isHalf = isWide && (!isSteady || (level === 0 && !picture.merge));
     const cardWidth = widthOfEach(clamp(shown.length, isHalf ? 2 : 1, count), width);
     return Array.from({ length: Math.ceil(shown.length / count) }, (_, i) => {
       const members = shown.slice(i * count, (i + 1) * count);
-      const grid = gridOf(request, members, cardWidth);
-      const isCut = grid.isCut || (isWide && shown.length < Math.min(tables.length, 4));
+      const grid = gridOf(depth === 0 ? request : { ...request, lines: request.deeperLines }, members, cardWidth);
+      const isCut = grid.isCut || (isWide && shown.length < Math.min(tables.length, MAX_MERGED_TABLES));
       return { members, cardWidth, ...grid, isCut, height: tableHeight(request, cardWidth, grid.lines) };
     });
   });
@@ -287,12 +294,10 @@ function memoryCards(
   const most = isSteady ? free : free / 2;
   const width = isWide ? Math.min(most, shareOf(isOneRow ? rest : free)) : free;
 
-  const steady = {
-    lines: room.height < TALL_ROOM ? 2 : 3,
-    columns: clamp(Math.floor(width / (isWide ? WIDTH.noted : WIDTH.least)), 1, 4),
-  };
+  const lines = isSteady ? STEADY_ROOMS.filter((height) => room.height >= height).length : request.lines;
   const contents = memtables.map((place) => picture[place] ?? picture.log);
-  const { isCut, ...grid } = isSteady ? { ...steady, isCut: false } : gridOf(request, contents, width);
+  const { isCut, ...fitting } = gridOf({ ...request, lines }, contents, width);
+  const grid = isSteady ? { ...fitting, lines } : fitting;
   const needed = CARD.frame + CARD.tallTitle + grid.lines * CARD.row;
   const height = isOneRow && filters.length > 0 ? Math.max(needed, filter.height) : needed;
 
@@ -321,11 +326,11 @@ function memoryCards(
         };
     cards.push({ place, row: isBeside ? 0 : (last?.row ?? -1) + 1 + row, lines: 0, columns: 1, box });
   }
-  return { cards, isCut: isCut && last !== undefined };
+  return { cards, isCut: isCut && !isSteady && last !== undefined };
 }
 
 function filterSize(omitted: readonly DiagramPart[]): Size {
-  const height = CARD.frame + 4 + 2 * CARD.line + CARD.slot;
+  const height = CARD.frame + 6 + 2 * CARD.line + CARD.slot;
   if (omitted.includes('bloom')) return { width: WIDTH.filter, height };
   return { width: WIDTH.explainedFilter, height: height + CARD.bloom + CARD.line };
 }

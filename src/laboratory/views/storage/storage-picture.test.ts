@@ -3,6 +3,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '#base/ids.ts';
 import { randomStream } from '#base/random.ts';
 import { create } from '#simulator/lab/node-lab.ts';
+import { simulateRead } from '#simulator/trace/headlines/read-steps.ts';
 import { storageHeadline, storageHeadlineText } from '#simulator/trace/headlines/storage-headline.ts';
 import { currentClientRead, storageNode } from '../../selectors/subject';
 import { withoutHiddenParts } from './shown-storage';
@@ -14,11 +15,13 @@ type Lab = Awaited<ReturnType<typeof create>>;
 const N1 = nodeId('n1');
 const NODES = ['n1', 'n2', 'n3', 'n4'].map(nodeId);
 
-async function shown(lab: Lab, node: NodeId, key: string, follows: Parameters<typeof buildStoragePicture>[2] = 'key') {
+async function shown(lab: Lab, node: NodeId, key: string, follows: 'key' | 'traced' = 'key') {
   const { result } = await lab.inspect({ kind: 'Engine', node, key: `d/${key}` });
   const storage = lab.view('storage').get(node);
   if (storage === undefined) throw new Error(`${node} has not started`);
-  const picture = buildStoragePicture(storage, result, follows);
+  const traced = buildStoragePicture(storage, result, true);
+  const isSimulated = follows === 'key' && storage.isOpen;
+  const picture = isSimulated ? { ...traced, read: simulateRead(result, storage.lastRead) } : traced;
   const engine = { view: lab.trace.latest(), node, contents: result, read: picture.read, followsPuts: true };
   return { picture, headline: storageHeadlineText(storageHeadline(engine)) };
 }
@@ -196,7 +199,7 @@ describe('the Storage view', () => {
     expect((await shown(lab, N1, 'cart 2')).headline).toBe('n1 found “cart 2” in SSTable 4 using its block cache');
 
     const storage = lab.view('storage').get(N1);
-    const uninspected = storage && buildStoragePicture(storage, undefined, 'traced');
+    const uninspected = storage && buildStoragePicture(storage, undefined, true);
     expect(uninspected?.levels[0]?.tables.map(({ table }) => table)).toEqual([8, 6, 4]);
     expect(uninspected?.read?.steps.at(-1)).toMatchObject({ place: 4, outcome: 'found', cache: 'hit' });
     await lab.close();

@@ -19,7 +19,7 @@ import type {
   Unlisted,
 } from '#simulator/trace/views/views.ts';
 import { bytesText } from '../../format/numbers';
-import type { DropReason } from './compaction-excerpt';
+import { type DropReason, isDropped } from './compaction-excerpt';
 import type { LoadedCompaction } from './compaction-loader';
 
 export interface Card {
@@ -52,6 +52,8 @@ export interface Merge {
   readonly fates: ReadonlyMap<number, 'kept' | DropReason>;
   /** The record key that it is merging. */
   readonly current: string | undefined;
+  /** The record keys that lose an entry. */
+  readonly losing: readonly string[];
   /** Whether it has deleted its inputs. */
   readonly isDone: boolean;
 }
@@ -177,6 +179,7 @@ export function withCompaction(picture: StoragePicture, compaction: LoadedCompac
     merge: {
       fates: new Map(reached.map(({ entry, fate }) => [entry.sequence, typeof fate === 'number' ? 'kept' : fate])),
       current: keys[step - 1]?.key,
+      losing: keys.filter(({ entries }) => entries.some(isDropped)).map(({ key }) => key),
       isDone,
     },
   };
@@ -210,7 +213,7 @@ export function entryCount(card: Card): number | undefined {
 
 /**
  * Returns the `count` entries that a card has room for, in their own order: those of the key in question, then of the
- * user's other keys, and then the nearest. In a log, the nearest are the latest.
+ * user's other keys, and then the nearest. In a log, the nearest are the latest. A compaction prefers what it drops.
  */
 export function chooseEntries(
   entries: readonly Entry[],
@@ -218,7 +221,8 @@ export function chooseEntries(
   { focus = '', pinned = [], merge }: StoragePicture,
   isLog: boolean,
 ): readonly Entry[] {
-  const wanted = [merge?.current, focus, ...pinned];
+  const { current, losing = [] } = merge ?? {};
+  const wanted = [current, ...pinned.filter((key) => losing.includes(key)), focus, ...pinned, ...losing];
   const rankOf = ({ key }: Entry) => (wanted.includes(key) ? wanted.indexOf(key) : wanted.length);
   const next = entries.findIndex(({ key }) => key >= focus);
   const centre = isLog || next < 0 ? entries.length : next;

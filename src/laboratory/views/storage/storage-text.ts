@@ -57,7 +57,7 @@ export function verdictText(step: ReadStep): readonly [string, string] {
       return [outcome, 'its Bloom filter says “absent”'];
     case 'found':
     case 'miss':
-      return [outcome, 'one block read'];
+      return [outcome, step.cache === 'hit' ? 'one block, from the cache' : 'one block read'];
     case 'false-positive':
       return [outcome, 'one block read in vain'];
     default:
@@ -76,7 +76,7 @@ export const DROP_NOTES: Readonly<Record<DropReason, readonly string[]>> = {
 const DAY_MS = 86_400_000;
 
 /** Rounds up, so that a tombstone of ten days does not count down while the user watches. */
-function waitText(ms: number): string {
+export function waitText(ms: number): string {
   if (ms > DAY_MS) return countOf(Math.ceil(ms / DAY_MS), 'day');
   if (ms > 7_200_000) return `${Math.ceil(ms / 3_600_000)} h`;
   return ms > 120_000 ? `${Math.ceil(ms / 60_000)} min` : `${Math.ceil(ms / 1000)} s`;
@@ -99,6 +99,7 @@ export function tombstoneNotes(leftMs: number, reap: Settings['tombstoneReap']):
     `grace period: kept ${wait} more, ${reason}`,
     `kept ${wait} more, ${reason}`,
     `kept ${wait} for other replicas`,
+    `grace period: ${wait}`,
     `kept ${wait}`,
     wait,
   ];

@@ -249,7 +249,9 @@ function Shortcuts({ picture }: { readonly picture: StoragePicture | undefined }
   const isEmpty = useViewSelector(({ view }) => view.versions.size === 0) && picture?.levels.length === 0;
 
   const entries = picture ? allListedEntries(picture) : [];
-  const tombstones = entries.filter((entry) => entry.key.startsWith('d/') && isClientTombstone(entry) && !entry.isShadowed);
+  const tombstones = entries.filter(
+    (entry) => entry.key.startsWith('d/') && isClientTombstone(entry) && !entry.isShadowed,
+  );
   const seconds = useViewSelector(({ view, at }) => {
     const waits = tombstones.map((entry) => graceLeftMs(entry, view, at, tombstoneGraceMs));
     return Math.ceil(Math.max(0, ...waits.filter((ms) => ms <= MAX_SKIPPED_MS)) / 1000);
@@ -263,7 +265,11 @@ function Shortcuts({ picture }: { readonly picture: StoragePicture | undefined }
         </Button>
       )}
       {seconds > 0 && (
-        <Button size="small" disabled={!canAct} onClick={ignoreDoubleClick(() => void skipTime(seconds + PURGE_SECONDS))}>
+        <Button
+          size="small"
+          disabled={!canAct}
+          onClick={ignoreDoubleClick(() => void skipTime(seconds + PURGE_SECONDS))}
+        >
           Skip the grace period
         </Button>
       )}

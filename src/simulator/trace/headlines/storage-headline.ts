@@ -5,7 +5,7 @@ import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { shortKey } from '../text/short-value';
 import type { ClusterView, StorageContents, StorageView } from '../views/views';
-import type { Entry, FollowedRead, ReadStep } from './read-steps';
+import { type Entry, type FollowedRead, isClientTombstone, type ReadStep } from './read-steps';
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from './record-text';
 
 interface ReadCost {
@@ -170,7 +170,7 @@ export function storageHeadlineText(headline: StorageHeadline): string {
       return `A read of “${headline.name}” on ${node} cannot be traced beyond ${readLocationText(headline.place)}`;
 
     case 'put':
-      return `${node} wrote “${headline.name}” to its log, then to its memtable`;
+      return `${node} wrote ${isClientTombstone(headline.entry) ? 'a tombstone for ' : ''}“${headline.name}” to its log, then to its memtable`;
     case 'flushed':
       return `${node} flushed its memtable to SSTable ${headline.table}`;
     case 'compacting':

@@ -81,6 +81,14 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       return;
     }
 
+    case 'OperationEnded': {
+      // This gives the user's action a line in Story. The Storage view has narrated its steps.
+      const { action, outcome } = event;
+      if (action !== 'repair' && outcome === 'ok')
+        say({ kind: 'engine-operated', node, action }, { topic: 'fault', onlyIn: undefined, exceptIn: 'storage' });
+      return;
+    }
+
     case 'NodeKilled':
       say({ kind: 'memtable-lost', node }, { tone: 'failure' });
       return;

@@ -234,6 +234,11 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
       areOutOfRange: tables.every(isOutside),
     };
   },
+  'engine-operated': ({ node, action }, m) => ({
+    succeeds: m
+      .described('OperationEnded')
+      .some((end) => areEqual([end.subject, end.action, end.outcome], [node, action, 'ok'])),
+  }),
   'memtable-lost': ({ node }, m) => ({ stops: m.runs(node) && m.is(node, 'down') }),
   'log-replayed': ({ node }, m) => ({
     starts: m.eventsOf(node, 'NodeStarted').length + m.eventsOf(node, 'NodeCrashed').length > 0,

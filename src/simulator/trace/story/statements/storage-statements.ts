@@ -28,6 +28,8 @@ export const STORAGE_WORDINGS = {
     `Level ${start.level} ${start.isFull ? 'has too many SSTables' : 'is too large'}, so ${start.node} starts to merge ${countText(start.inputs, 'SSTable')} into level ${start.outputLevel}.`,
   'compaction-ended': ({ node, inputs, outputs }: OfNode & { inputs: number; outputs: number }) =>
     `${node} has merged ${countText(inputs, 'SSTable')} into ${outputs}, and deleted the old ${inputs === 1 ? 'file' : 'files'}.`,
+  'engine-operated': ({ node, action }: OfNode & { action: 'flush' | 'compact' }) =>
+    `${node} ${action === 'flush' ? 'flushes its memtable' : 'compacts its SSTables'}.`,
 
   'memtable-lost': ({ node }: OfNode) =>
     `The crash erases ${node}’s memtable, which was only in memory. Its files on disk remain.`,
