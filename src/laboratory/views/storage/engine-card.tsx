@@ -66,7 +66,7 @@ export function EngineCard(props: EngineCardProps) {
   const parts = [kind, step?.outcome === 'false-positive' && step.outcome, table?.role === 'output' && 'compaction'];
   const isActive = picture.read
     ? step !== undefined && step === picture.read.steps.at(-1)
-    : isWritten && place !== 'log' && !picture.merge;
+    : isWritten && place !== 'log' && picture.merge?.isDone !== false;
   const inQuestion = headline.kind === 'put' ? headline.entry.key : (picture.focus ?? '');
   // While a read is on its way, a card that lists only its key does not give away what it will find.
   const isConcealed =

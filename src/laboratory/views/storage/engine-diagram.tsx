@@ -122,7 +122,7 @@ export function EngineDiagram(props: EngineDiagramProps) {
     'name' in headline && headline.name,
     scene.at,
     steps.length,
-    picture.merge?.current,
+    picture.merge?.current ?? picture.merge?.isDone,
   ].join();
   const wrapper = useScrollToActive(isGuided || isBusy || layout.isWide ? undefined : moment);
 

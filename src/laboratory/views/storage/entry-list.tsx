@@ -13,6 +13,7 @@ import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useLab, useViewSelector } from '../../context/lab-context';
+import { useHiddenParts } from '../../screen/use-screen';
 import { units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
@@ -40,6 +41,10 @@ export const ListedEntries = createContext<ReadonlyMap<string, readonly Entry[]>
 
 const KEY_CHARACTERS = 18;
 const ROW_FONT = 16;
+/** A key is bold, and so as wide as plain text of this size. */
+const KEY_FONT = 18.5;
+/** Of a version's name, such as `D2`. */
+const NAME_WIDTH = 28;
 /** The paddings and gaps of a card, and of a row. */
 const PADDING = { card: 20, row: 36 };
 /** A note leaves a value at least this much. */
@@ -87,7 +92,7 @@ export function EntryList({ card, placed, picture, only, emptyText, isFound, onS
   const names = shown.map(({ key }) =>
     shortKey(recordKeyLabel(key), keys, key.startsWith('d/') ? characters : 2 * KEY_CHARACTERS),
   );
-  const keyWidth = Math.min(0.55 * width, Math.max(...names.map(({ text }) => estimateWidth(text, ROW_FONT))));
+  const keyWidth = Math.min(0.55 * width, Math.max(...names.map(({ text }) => estimateWidth(text, KEY_FONT))));
 
   return (
     <ul
@@ -196,7 +201,7 @@ function EntryRow(props: EntryRowProps) {
     <li
       {...motion}
       data-entry={entry.key}
-      data-active={isMerging || (isDropped && picture.merge?.isDone) ? '' : undefined}
+      data-active={isMerging ? '' : undefined}
       data-fate={isDropped ? 'dropped' : isOutput ? 'kept' : undefined}
       data-part={`entry${isTombstone ? ' tombstone' : ''}${isFocus ? ' key' : ''}`}
       title={notes[0]}
@@ -244,12 +249,18 @@ function describeRecord(entry: Entry, room: number): string | undefined {
 function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: number }) {
   const name = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key ?? entry.key;
   const history = useViewSelector(({ view }) => view.versions.get(name));
+  const hasNames = !useHiddenParts().includes('label');
   const nearby = useContext(ListedEntries).get(entry.key) ?? [];
   const others = nearby.flatMap(({ value }) => value?.siblings.map((one) => one.value) ?? []);
   const { siblings = [], versions = 0 } = entry.value ?? {};
 
-  const line = { width: width / siblings.length, fontSize: ROW_FONT };
-  const values = siblings.map((sibling) => valueText(history, sibling, line, others)).join(' | ');
+  const line = { width: width / siblings.length - NAME_WIDTH, fontSize: ROW_FONT };
+  const labels = siblings.map((sibling) => versionLabel(history, sibling, others));
+  // Captions call a long value by its version's name.
+  const nameOf = (i: number) => (hasNames && !labels[i]?.isWhole ? labels[i]?.name : undefined);
+  const values = siblings
+    .map((sibling, i) => [nameOf(i), valueText(history, sibling, line, others)].filter(Boolean).join(' '))
+    .join(' | ');
   const fits = estimateWidth(values, ROW_FONT) <= width && versions === siblings.length;
   const text = fits || versions === 1 ? values : `${versions} siblings`;
   const label = (
@@ -257,7 +268,7 @@ function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: n
       {text}
     </span>
   );
-  if (fits && siblings.every((sibling) => versionLabel(history, sibling, others).isWhole)) return label;
+  if (fits && labels.every(({ isWhole }) => isWhole)) return label;
 
   return (
     <Popover

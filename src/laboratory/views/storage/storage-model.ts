@@ -1,7 +1,7 @@
 // The model of the Storage view: one node's engine, from the trace and an inspection, and its headline.
 
 import type { LabTime, NodeId } from '#base/ids.ts';
-import type { TracedRead } from '#simulator/trace/headlines/read-steps.ts';
+import type { Entry, TracedRead } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
 import { type StorageHeadline, storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
@@ -11,7 +11,7 @@ import { currentClientRead } from '../../selectors/subject';
 import { userKeys } from '../../selectors/user-keys';
 import type { Moment } from '../common/moment';
 import type { CompactionLoader, LoadedCompaction } from './compaction-loader';
-import { buildStoragePicture, type StoragePicture } from './storage-picture';
+import { buildStoragePicture, entriesOf, type StoragePicture } from './storage-picture';
 
 export interface Subject {
   readonly node: NodeId;
@@ -119,7 +119,7 @@ export interface StorageStep {
  */
 export function storageStep(
   { caption, upcoming = [] }: Pick<Moment, 'caption'> & { readonly upcoming?: readonly Beat[] },
-  { asked: { node }, omitted = [] }: StorageChoices,
+  { asked: { node }, omitted = [], isMainDiagram }: StorageChoices,
   snapshot: EngineSnapshot | undefined,
   compactions: Pick<CompactionLoader, 'get'>,
 ): StorageStep {
@@ -127,8 +127,11 @@ export function storageStep(
   const { read, mergeStep } = narratedIn(caption, node);
   const readStep = read && { step: read.step, hasPassed: caption?.kind === 'tables-out-of-range' };
 
-  // A new request goes to the engine, so the last compaction gives way to that.
-  const isCurrent = headline?.kind === 'compacted' && headline.node === node && caption?.kind !== 'request-sent';
+  // The last compaction gives way to a new request, and in the laboratory to the purge of a tombstone.
+  const isPurge = ({ key, value }: Entry) => value === undefined && clientKeyOfRecord(key) !== undefined;
+  const hasPurged = !isMainDiagram && entriesOf(snapshot?.engine?.picture.memtable).some(isPurge);
+  const isPast = hasPurged || caption?.kind === 'request-sent';
+  const isCurrent = headline?.kind === 'compacted' && headline.node === node && !isPast;
   const at = mergeStep === undefined ? (isCurrent ? operationAt : undefined) : caption?.at;
   const compaction = at === undefined || omitted.includes('compaction') ? undefined : compactions.get(node, at);
   if (snapshot === undefined || compaction === undefined || (compaction.keys.length === 0 && !compaction.isLoading))

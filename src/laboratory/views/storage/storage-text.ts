@@ -135,9 +135,9 @@ export function describeEngine(node: string, { levels }: StoragePicture, { cards
   const filters = tables.filter(({ table }) => isDrawn(filterOf(table))).length;
   const files = tables.filter(({ table }) => isDrawn(table));
   const newest = levels.find(({ level }) => level === 0)?.tables[0];
-  const remarkOn = (file: TableCard) => {
-    if (file.role === 'output') return ' (new, from the merge)';
-    return file === newest && files.length > 1 ? ' (newest)' : '';
+  const nameOf = (file: TableCard) => {
+    if (file.role === 'output') return `New ${file.title}`;
+    return file === newest && files.length > 1 ? `${file.title} (newest)` : file.title;
   };
 
   const zones = {
@@ -146,7 +146,7 @@ export function describeEngine(node: string, { levels }: StoragePicture, { cards
       isDrawn('immutable') && 'a full memtable',
       filters > 0 && countOf(filters, 'Bloom filter'),
     ],
-    'On disk': [isDrawn('log') && 'the write-ahead log', ...files.map((file) => file.title + remarkOn(file))],
+    'On disk': [isDrawn('log') && 'the write-ahead log', ...files.map(nameOf)],
   };
   const sentences = Object.entries(zones).flatMap(([zone, parts]) => {
     const drawn = parts.filter((part) => part !== false);

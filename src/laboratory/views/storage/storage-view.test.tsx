@@ -4,7 +4,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { MainDiagram } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
+import { createLab, mount, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 import { StorageView } from './storage-view';
 
@@ -34,8 +34,7 @@ async function expectLegible(lab: ObservableLab, selectedKey: string, name: stri
       },
     });
     await expect.poll(() => texts(ready), PATIENT).not.toEqual([]);
-    await screenshot(`storage-${name}-${window[0]}`);
-    expect.soft(textProblems(view()), `${name} at ${window}`).toEqual([]);
+    expect(textProblems(view()), `${name} at ${window}`).toEqual([]);
   }
 }
 
