@@ -161,7 +161,8 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
   await test.step('a compaction', async () => {
     await showTab(page, 'Storage');
     await button(page, 'Show n1').click();
-    await button(page, 'Write until n1 compacts').click();
+    await button(page, 'Flush now').click();
+    await button(page, 'Compact now').click();
     await note(/has merged/);
     await idle(1000);
   });
@@ -352,13 +353,11 @@ test('Storage counts a memtable’s keys, and its heading waits for the picture'
   await openQuiet(page, { nodes: 3 });
   await inPage(page, (lab) => Promise.all(Array.from({ length: 26 }, (_, i) => lab.put(`key${i}`, 'pen', { w: 3 }))));
   await showTab(page, 'Storage');
-  await expect(page.locator('[data-place=memtable]')).toContainText(
-    /28 entries, counting internal ones: key\d+, key\d+,/,
-  );
+  await expect(page.locator('[data-place=memtable]')).toContainText(/\+ 2\d more/);
 
   await button(page, 'Play').click();
-  await button(page, 'Write until n1 compacts').click();
-  await expect(page.locator('[data-caption]')).toContainText(/in key order|new SSTable|keeps the newest/);
+  await button(page, 'Compact now').click();
+  await expect(page.locator('[data-caption]')).toContainText('n1 rewrites its SSTable');
   await expect(page.locator('[data-headline]')).toContainText('is compacting');
   await page.getByRole('slider', { name: 'Position in the story' }).press('ArrowLeft');
   await expect(page.locator('[data-headline]')).toContainText('n1 compacted');

@@ -49,7 +49,7 @@ test('the Storage view shows memtable flushes, and a kill loses the memtable but
 test('a user makes two SSTables of their own keys, sees a get skip one, and compacts them (rule 36)', async ({
   page,
 }) => {
-  await openQuiet(page);
+  await openQuiet(page, { tokensPerNode: 3 });
   await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
   for (const [key, value] of Object.entries({ mango: 'ripe', apple: 'red', kiwi: 'green' }))
@@ -75,7 +75,7 @@ test('a user makes two SSTables of their own keys, sees a get skip one, and comp
   ]);
   await expect(page.locator('[data-headline]')).toHaveText('n1 compacted 2 SSTables and dropped 2 obsolete entries');
 
-  await press(page, 'Undo');
+  await page.keyboard.press('u');
   await expect(toast(page)).toContainText('Undone: compact n1');
   await expect(engine.locator('[data-table]')).toHaveCount(2);
 });

@@ -105,6 +105,9 @@ test('every step of the documented tour works', async ({ page }) => {
   await storage.locator('[data-table] [data-entry]').getByRole('button').first().click();
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(storage).toContainText('Found: Bloom filter match');
+  await client(page).getByLabel('Value', { exact: true }).fill('pen');
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(storage.locator('[data-place=log] [data-entry]').first()).toBeVisible();
   await tourButton(storage, 'Disk').click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();
   await expect(storage).toContainText('switched to an empty disk, and the other replicas are restoring its data');

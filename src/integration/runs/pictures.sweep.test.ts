@@ -245,7 +245,7 @@ function named({ trace }: Page, caption: Beat, { stage }: OpenView): readonly st
   const event = trace.eventAt(events[0] ?? -1);
   if (stage === 'merkle' && event?.kind === 'MerkleLevelCompared' && kind !== 'merkle-roots-agree')
     return [event.node, event.peer, `level ${event.level}`];
-  if (stage === 'merkle' && 'peer' in statement)
+  if (stage === 'merkle' && 'peer' in statement && !('action' in statement))
     return [statement.node, statement.peer, ...('example' in statement ? [`key ${statement.example.name}`] : [])];
 
   if (statement.kind === 'traffic-period') return [`period ${statement.period.from}`];
@@ -352,14 +352,12 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     },
     storage: async () => {
       const node = replicaOf(key);
-      await scene({ stage: 'storage', node }, async () => {
-        for (const value of ['old', 'new']) {
-          const { context } = await lab.get(key ?? '', { via: node });
-          await lab.put(key ?? '', value, { via: node, ...(context && { context }) });
-          await lab.flush(node);
-        }
-        await lab.compact(node);
-      });
+      const writer = lab.client('shop');
+      for (const value of ['old', 'new']) {
+        await scene({ stage: 'storage', node }, () => writer.put(key ?? '', value, { via: node }));
+        await scene({ stage: 'storage', node }, () => lab.flush(node));
+      }
+      await scene({ stage: 'storage', node }, () => lab.compact(node));
       await scene({ stage: 'storage', node }, () => lab.client('phone').get(key ?? '', { via: node }));
     },
   };

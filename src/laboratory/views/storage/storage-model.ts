@@ -130,7 +130,7 @@ export function storageStep(
   // The last compaction gives way to a new request, and in the laboratory to the purge of a tombstone.
   const isPurge = ({ key, value }: Entry) => value === undefined && clientKeyOfRecord(key) !== undefined;
   const hasPurged = !isMainDiagram && entriesOf(snapshot?.engine?.picture.memtable).some(isPurge);
-  const isPast = hasPurged || caption?.kind === 'request-sent';
+  const isPast = hasPurged || read !== undefined || caption?.kind === 'request-sent';
   const isCurrent = headline?.kind === 'compacted' && headline.node === node && !isPast;
   const at = mergeStep === undefined ? (isCurrent ? operationAt : undefined) : caption?.at;
   const compaction = at === undefined || omitted.includes('compaction') ? undefined : compactions.get(node, at);
