@@ -150,7 +150,7 @@ describe('the controls', () => {
     await lab.client('phone').put('user:42', 'Ada'); // on n3, n5 and n4
     await expect.element(page.getByText('Where user:42 is stored')).toBeVisible();
     await page.getByRole('radio', { name: 'Storage' }).click();
-    await expect.element(button('Crash n3')).toBeVisible();
+    await expect.element(button('Show n3')).toHaveAttribute('aria-pressed', 'true');
   });
 
   it('Enter in the key search prefers an exact match to an earlier key that contains it', async () => {
