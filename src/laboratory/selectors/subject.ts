@@ -1,7 +1,6 @@
 // Decides which nodes, or which round of anti-entropy, a view is about. Where no caption names them, it chooses from the
 // selection and the state of the cluster. Playback decides the key and the request.
 import type { NodeId } from '#base/ids.ts';
-import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import type { TracedRead } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
@@ -9,6 +8,7 @@ import type { RoundSubject } from '#simulator/trace/story/beat.ts';
 import { cutsBySender } from '#simulator/trace/views/cut-matrix.ts';
 import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.ts';
 import { isLoaded } from './running-load';
+import { steadyReplica } from './user-keys';
 
 export interface Selected {
   readonly node?: NodeId | undefined;
@@ -37,15 +37,12 @@ interface Cluster {
 }
 
 /**
- * Returns the node whose engine the Storage view shows and narrates. In the laboratory, requests do not change it. A
- * lesson has no node picker, so there it follows them.
+ * Returns the node whose engine the Storage view shows and narrates. In the laboratory, it stays while it is a
+ * replica of the user's keys. A lesson has no node picker, so there it follows the requests.
  */
 export function storageNode(cluster: Cluster, { node, key }: Selected, isGuided: boolean): NodeId | undefined {
-  const { view, nodes, settings } = cluster;
-  if (node !== undefined && nodes.includes(node)) return node;
-  if (isGuided) return busiestReplica(cluster, key);
-
-  return key === undefined ? nodes[0] : preferenceListOf(settings, key, view.ring.changes)[0];
+  if (node !== undefined && cluster.nodes.includes(node)) return node;
+  return isGuided ? busiestReplica(cluster, key) : steadyReplica(cluster, key);
 }
 
 /**

@@ -20,14 +20,20 @@ interface Queries {
     result: { readonly nodes: readonly NodeRecords[] };
   };
   /** A node's storage engine contents around `key` (such as `d/cart`), or from the start if `key` is empty. */
-  Engine: { query: { readonly node: NodeId; readonly key: string }; result: StorageContents };
+  Engine: { query: { readonly node: NodeId } & EngineQuery; result: StorageContents };
   Merkle: { query: MerkleQuery; result: MerkleSurvey };
+}
+
+interface EngineQuery {
+  readonly key: string;
+  /** Up to 16 more record keys, whose entries are listed however far they are from `key`. */
+  readonly pinned?: readonly string[];
 }
 
 /** The queries that one node answers. The conductor combines their results to answer cluster queries. */
 interface NodeQueries {
   Records: { query: { readonly key: string }; result: Pick<NodeRecords, 'replica' | 'hints'> };
-  Engine: { query: { readonly key: string }; result: StorageContents };
+  Engine: { query: EngineQuery; result: StorageContents };
   /** The Merkle root hash of each of the node's non-empty ranges. */
   Roots: {
     query: { readonly changes: readonly RingChange[] };
