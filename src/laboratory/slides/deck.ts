@@ -41,13 +41,13 @@ export interface PlannedPage {
 export async function planDeck(
   run: Run,
   lab: ObservableLab,
-  { selectedKey, narratedKey, selectedNode, showsEveryStep, showsDetails }: Partial<UiState>,
+  { narratedKey, selectedNode, showsEveryStep, showsDetails }: Partial<UiState>,
   compactions?: CompactionLoader,
 ): Promise<Deck> {
   const { views, stage: fixed = 'ring' } = run.shown ?? {};
   const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
   const needsNode = rulesOf(fixed).pictureOf === 'node';
-  const node = needsNode ? storageNode(cluster, { node: selectedNode, key: selectedKey }, false) : selectedNode;
+  const node = needsNode ? storageNode(cluster, { node: selectedNode, key: narratedKey }, false) : selectedNode;
   const until = endOfRun(run);
 
   const recording = views && { views, until };

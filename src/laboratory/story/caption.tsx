@@ -93,7 +93,7 @@ function useOtherView(beat: CaptionedBeat | undefined): Stage | undefined {
   const stage = useNarration((story) => story.stage);
   const lab = useLab();
   const shownNode = useSubject().node;
-  const key = useUiStore((ui) => ui.selectedKey);
+  const key = useUiStore((ui) => ui.narratedKey);
   if (beat === undefined) return undefined;
 
   const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });

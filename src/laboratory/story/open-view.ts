@@ -10,7 +10,8 @@ import { rulesOf } from '../views/view-table';
 export type OpenView = Omit<ViewChange, 'at' | 'after'> & SelectedReplicas;
 
 export function openView(lab: ObservableLab): OpenView {
-  const { stage, selectedNode: node, selectedKey: key, keptFigure: figure, gossip, merkle } = useUiStore.getState();
+  // Not the key of a move, which must not change the captions.
+  const { stage, selectedNode: node, narratedKey: key, keptFigure: figure, gossip, merkle } = useUiStore.getState();
   const { selectionOf } = rulesOf(stage);
   if (selectionOf === undefined) return { stage };
 
