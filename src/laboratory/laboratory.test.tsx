@@ -18,6 +18,7 @@ import { playHistory } from './playback/replay';
 import { NewClusterDialog } from './settings/new-cluster-dialog';
 import { RecordingLength } from './sharing/recording-text';
 import { changeForm } from './state/clients';
+import { setKey } from './state/selected-key';
 import { useUiStore } from './state/ui-store';
 import { createLab, mount, narration, screenshot } from './testing/mount';
 import { mountLaboratory } from './testing/mount-page';
@@ -147,6 +148,7 @@ describe('the controls', () => {
 
   it('Storage opens on a replica of the key on display', async () => {
     const lab = await mountLaboratory({ lab: await createLab({ tokensPerNode: 3 }) });
+    setKey('user:42');
     await lab.client('phone').put('user:42', 'Ada'); // on n3, n5 and n4
     await expect.element(page.getByText('Where user:42 is stored')).toBeVisible();
     await page.getByRole('radio', { name: 'Storage' }).click();

@@ -7,7 +7,6 @@ import { type Beat, trailOf } from '#simulator/trace/story/beat.ts';
 import { toast, withErrorToast } from '../browser/toast';
 import { neighbour } from '../playback/caption';
 import { flightTimes } from '../playback/caption-time';
-import { moveTo, takeCaptionKey } from '../playback/key-moves';
 import { isPausedRecording, useReplay } from '../playback/rerun-playback';
 import { playbackOf } from '../playback/store';
 import { labOf, useRuns } from '../state/runs';
@@ -15,6 +14,7 @@ import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { makeChoice, useUiStore, type ViewPosition } from '../state/ui-store';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 import { openBranch } from './branch-actions';
+import { moveTo, takeCaptionKey } from './key-moves';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';

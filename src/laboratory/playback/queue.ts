@@ -5,7 +5,7 @@ import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { isRepairPending, reconnects } from '#simulator/trace/facts/pending-repair.ts';
 import { hasTraffic, isUnderWay } from '#simulator/trace/facts/request-progress.ts';
-import { isMerkleSample, SAMPLE_CLIENT } from '#simulator/trace/story/sample-writes.ts';
+import { isMerkleSample, SAMPLE_CLIENT } from '#simulator/trace/facts/sample-writes.ts';
 import { type Action, hasEnded, type Now, type Queue, type Turn, type Wait } from './playback';
 
 const MAX_QUEUED_PER_CLIENT = 8;

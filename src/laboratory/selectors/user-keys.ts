@@ -3,7 +3,7 @@ import type { NodeId } from '#base/ids.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
-import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
+import { isSampleRequest } from '#simulator/trace/facts/sample-writes.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 
 /** As many as an inspection of an engine looks up. */

@@ -1,9 +1,10 @@
 // A key moment tells of a hint once it has arrived. While it travels, the caption would be about something else than the
 // picture, so the step that sends it gets a caption too, the first time since the last reload.
+
+import { isSampleRequest } from '#simulator/trace/facts/sample-writes.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
-import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
 
 /** The first hint to be sent to a fallback, and the first to be handed over, speak for all that follow. */
 export function withHintDepartures(

@@ -1,11 +1,11 @@
 // Adds the captions that no event of the trace marks: the keys of a compaction, and the end of a round of gossip.
 
 import { countOf } from '#base/text/count-of.ts';
+import { SMALL_PRINT } from '#simulator/trace/facts/sample-writes.ts';
 import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
-import { SMALL_PRINT } from '#simulator/trace/story/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { wholeLabel } from '#simulator/trace/text/value-label.ts';
 import { isDropped, type MergedKey } from '../views/storage/compaction-excerpt';

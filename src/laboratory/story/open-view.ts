@@ -10,9 +10,10 @@ import { rulesOf } from '../views/view-table';
 export type OpenView = Omit<ViewChange, 'at' | 'after'> & SelectedReplicas;
 
 export function openView(lab: ObservableLab): OpenView {
-  // Not the key of a move, which must not change the captions.
-  const { stage, selectedNode: node, narratedKey: key, keptFigure: figure, gossip, merkle } = useUiStore.getState();
-  const { selectionOf } = rulesOf(stage);
+  const { stage, selectedNode: node, keptFigure: figure, gossip, merkle, ...ui } = useUiStore.getState();
+  const { selectionOf, pictureOf } = rulesOf(stage);
+  // In the other views, the key decides the captions, which a move must not change.
+  const key = pictureOf === 'key' ? ui.selectedKey : ui.narratedKey;
   if (selectionOf === undefined) return { stage };
 
   const cluster = {

@@ -2,9 +2,9 @@
 
 import type { LabTime, RequestId } from '#base/ids.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
+import { isSampleRequest } from '#simulator/trace/facts/sample-writes.ts';
 import type { Beat, BeatTopic } from '#simulator/trace/story/beat.ts';
 import { isSilent } from '#simulator/trace/story/key-moments.ts';
-import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
 import { isLoss, isOutcome } from '#simulator/trace/story/step-kinds.ts';
 import type { RequestView } from '#simulator/trace/views/views.ts';
 

@@ -86,6 +86,7 @@ it('keeps, releases and enlarges a figure by keyboard', async () => {
   await expect.poll(figures).toEqual(['versions']);
   button('Versions').element().focus();
   await userEvent.keyboard('{Enter}');
+  setKey('show');
   await lab.client('phone').put('show', 'Hamlet');
   await expect.poll(() => narration().figure).toBe('ring');
   await expect.element(button('Versions')).toHaveAttribute('aria-pressed', 'true');

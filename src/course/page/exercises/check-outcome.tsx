@@ -1,11 +1,11 @@
 // Shows whether an exercise's goal was met, why, and a link to the relevant point in the run.
 
 import type { ReactNode } from 'react';
+import { moveTo } from '#laboratory/actions/key-moves.ts';
 import { Announced } from '#laboratory/announcer/announced.tsx';
 import { showError } from '#laboratory/browser/toast.ts';
 import { Button } from '#laboratory/components/button.tsx';
 import { useLab } from '#laboratory/context/lab-context.tsx';
-import { moveTo } from '#laboratory/playback/key-moves.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { openRun } from '#laboratory/state/open-run.ts';
 import { selectRequest } from '#laboratory/state/select-request.ts';

@@ -108,7 +108,7 @@ describe('the ring', () => {
     const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
       (each) => stepsOf(each).length >= lab.config.n + skips,
     );
-    assert(key !== undefined);
+    assert(key !== undefined, 'some key has that many skips');
 
     for (const size of [...WINDOW_ROOMS, ...SMALL_ROOMS]) {
       await mount(<WalkFigure />, { lab, size, ui: { selectedKey: key } });

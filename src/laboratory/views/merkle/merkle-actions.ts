@@ -4,7 +4,7 @@ import type { NodeId } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';
-import { sampleDescription } from '#simulator/trace/story/sample-writes.ts';
+import { sampleDescription } from '#simulator/trace/facts/sample-writes.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { actInTurn } from '../../actions/action-runner';
 import type { Actions } from '../../actions/actions';

@@ -6,7 +6,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { ObservableLab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { ConfigInput } from '../../context/page-context';
-import { selectKeyAndFillForm } from '../../state/clients';
+import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, type MountOptions, narration, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
@@ -31,7 +31,7 @@ async function labWithFruit(config: ConfigInput, value: PlainValue = 'v1'): Prom
 
 async function open(lab: ObservableLab, key: string, options: MountOptions = {}): Promise<void> {
   await mountLaboratory({ lab, ...options, ui: { stage: 'merkle', ...options.ui } });
-  selectKeyAndFillForm(key);
+  setKey(key);
   await expect.poll(() => all(`[data-key="${key}"]`), { timeout: 5000 }).toHaveLength(1);
 }
 
@@ -167,7 +167,7 @@ it('keeps a chosen range when a move through the story changes the key', async (
   await userEvent.selectOptions(picker, other);
 
   await button('Back').click();
-  useUiStore.getState().select({ selectedKey: 'apple' });
+  setKey('apple', 'move');
   await expect.poll(() => useUiStore.getState().merkle?.range).toBe(other);
   await expect.element(picker).toHaveValue(other);
 });

@@ -13,8 +13,8 @@ import { useNarration } from '../../context/use-narration';
 import { NO_PARTS } from '../../guidance/parts';
 import { playbackOf } from '../../playback/store';
 import { useShows } from '../../screen/use-screen';
-import { setKey } from '../../state/selected-key';
 import { entryNode, plugOf } from '../../state/plugs';
+import { setKey } from '../../state/selected-key';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { NOW } from '../../state/view-choices';
 import { useNarratedChoice, useSubject } from '../common/use-subject';
@@ -132,7 +132,9 @@ export function MerkleView() {
 function useMerkleChoice(key: string | undefined) {
   const [chosen, choose] = useNarratedChoice('merkle', useLab());
 
-  const leaveRange = useEffectEvent(() => chosen !== undefined && useUiStore.getState().keyCause !== 'move' && choose({}));
+  const leaveRange = useEffectEvent(
+    () => chosen !== undefined && useUiStore.getState().keyCause !== 'move' && choose({}),
+  );
   useEffect(() => void (key !== undefined && leaveRange()), [key]);
 
   // When the user returns to the live view, stop showing the chosen round.

@@ -1,6 +1,6 @@
 // The enlarged hash ring: the figure's ring beside the network, with the stored keys as dots that can be chosen.
 import { useMemo } from 'react';
-import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import { isFillKey } from '#simulator/trace/facts/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { isGeneratedKey } from '#simulator/trace/views/load-views.ts';
 import { useScreen } from '../../screen/use-screen';

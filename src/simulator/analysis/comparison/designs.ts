@@ -3,7 +3,7 @@
 import { isRecord } from '#base/collections.ts';
 import { type Settings, settingsFrom } from '#store/protocol/settings.ts';
 import { checkSettings, type SettingsCheck } from '../../lab/settings/validate-settings';
-import { FILL_CLIENT } from '../../trace/story/sample-writes';
+import { FILL_CLIENT } from '../../trace/facts/sample-writes';
 import { designName } from '../../trace/text/shared-text';
 import { countText } from '../../trace/text/units';
 import { type Comparison, type Design, hasOwnQuorums, type Scenario } from './comparison';

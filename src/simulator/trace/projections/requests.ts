@@ -9,8 +9,8 @@ import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from
 import { isOverwrite } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { rejectionOf } from '../facts/rejection';
+import { isSampleRequest } from '../facts/sample-writes';
 import { isBeyondReach } from '../facts/write-fate';
-import { isSampleRequest } from '../story/sample-writes';
 import { setBounded } from '../views/bounded';
 import type { ClientEntry, ClusterView, Exchange, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';

@@ -3,10 +3,10 @@
 // the live run.
 import { getOrInsert } from '#base/collections.ts';
 import type { LabTime, RequestId } from '#base/ids.ts';
+import { isSampleRequest } from '../facts/sample-writes';
 import type { RequestView } from '../views/views';
 import type { Beat, BeatTopic } from './beat';
 import { momentText, putValueIn, type Telling } from './moment-text';
-import { isSampleRequest } from './sample-writes';
 import { involvesSiblings, isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
 
 /** It has the id and the position of the step at which it is shown. */

@@ -4,11 +4,11 @@ import type { NodeId } from '#base/ids.ts';
 import { obstacleBetween } from '../facts/faults';
 import { onlyHintHolder } from '../facts/hint-holder';
 import { homeReplicasOf } from '../facts/home-replicas';
+import { isFillKey } from '../facts/sample-writes';
 import type { Beat, RoundSubject } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { RequestBeats } from './request-beats';
-import { isFillKey } from './sample-writes';
 import type { Statement } from './statements/statement';
 
 /** The Merkle view narrates at most one round without a difference in this much lab time. */

@@ -34,7 +34,7 @@ export const MAX_LISTED_ENTRIES = 16;
 /** The most tables whose entries are listed. Tables whose range covers the queried key come first. */
 export const MAX_LISTED_TABLES = 32;
 /** Further pinned keys of a query are ignored. */
-export const MAX_PINNED_KEYS = 16;
+const MAX_PINNED_KEYS = 16;
 /** An inspection stops reading once it has read this many bytes. */
 export const MAX_INSPECTED_BYTES = 8 * 1024 * 1024;
 

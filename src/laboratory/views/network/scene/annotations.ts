@@ -12,7 +12,7 @@ import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import type { Settings, SiblingSummary } from '#simulator/trace/events/event.ts';
 import { returnedValues } from '#simulator/trace/events/response-values.ts';
 import { partitionStart } from '#simulator/trace/facts/partition.ts';
-import { isSampleRequest, isSampleUpdate } from '#simulator/trace/story/sample-writes.ts';
+import { isSampleRequest, isSampleUpdate } from '#simulator/trace/facts/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { type SideSummary, summarizeSide } from './side-summary';

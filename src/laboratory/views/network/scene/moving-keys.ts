@@ -2,7 +2,7 @@
 import type { NodeId } from '#base/ids.ts';
 import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { RingChange, Settings } from '#simulator/trace/events/event.ts';
-import { isFillKey } from '#simulator/trace/story/sample-writes.ts';
+import { isFillKey } from '#simulator/trace/facts/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type Chip, neutralChip } from './value-chips';

@@ -2,7 +2,7 @@
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import { homeReplicasOf } from '#simulator/trace/facts/home-replicas.ts';
 import { awaitsWrite, hasUntracedLoad, keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
-import { isSampleRequest } from '#simulator/trace/story/sample-writes.ts';
+import { isSampleRequest } from '#simulator/trace/facts/sample-writes.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 
 export type KeyMark = 'siblings' | 'stale';

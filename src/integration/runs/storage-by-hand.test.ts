@@ -1,21 +1,21 @@
 // @module-tag long
 import { afterEach, assert, expect, it } from 'vitest';
 import { addTime, type LabTime, nodeId } from '#base/ids.ts';
+import { storageNode } from '#laboratory/selectors/subject.ts';
+import { Narrator } from '#laboratory/story/narrator.ts';
+import { CompactionLoader } from '#laboratory/views/storage/compaction-loader.ts';
+import { engineQuery, storageModel, storageStep, storageSubject } from '#laboratory/views/storage/storage-model.ts';
+import { chooseEntries, entriesOf } from '#laboratory/views/storage/storage-picture.ts';
+import { tombstoneNotes } from '#laboratory/views/storage/storage-text.ts';
 import { realClock } from '#simulator/cluster/wall-clock.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Query, ResultOf } from '#simulator/lab/inspection/queries.ts';
 import { ReplayInspector } from '#simulator/lab/inspection/replay-inspector.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { branchOf } from '#simulator/lab/runs/branch.ts';
+import { FILL_CLIENT, SMALL_PRINT } from '#simulator/trace/facts/sample-writes.ts';
 import { storageHeadlineText } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
-import { FILL_CLIENT, SMALL_PRINT } from '#simulator/trace/story/sample-writes.ts';
-import { storageNode } from '../../selectors/subject';
-import { Narrator } from '../../story/narrator';
-import { CompactionLoader } from './compaction-loader';
-import { engineQuery, storageModel, storageStep, storageSubject } from './storage-model';
-import { chooseEntries, entriesOf } from './storage-picture';
-import { tombstoneNotes } from './storage-text';
 
 const node = nodeId('n1');
 let lab: ObservableLab;

@@ -2,13 +2,13 @@
 // key, because slides and Why? move the playhead too.
 
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
+import { keyAtPlayhead } from '../playback/narrated';
+import { isReplaying } from '../playback/playback';
+import { useReplay } from '../playback/rerun-playback';
+import { playbackOf } from '../playback/store';
 import { useScreen } from '../screen/use-screen';
 import { setKey } from '../state/selected-key';
 import { useUiStore, type ViewPosition } from '../state/ui-store';
-import { keyAtPlayhead } from './narrated';
-import { isReplaying } from './playback';
-import { useReplay } from './rerun-playback';
-import { playbackOf } from './store';
 
 /** While the students' text is hidden, a move must not put one of their keys on the screen. */
 const keyOfMove = (lab: ObservableLab): string | undefined =>

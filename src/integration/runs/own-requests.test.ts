@@ -1,14 +1,14 @@
 // @module-tag long
 import { expect, it } from 'vitest';
+import { currentNodes } from '#laboratory/context/nodes.ts';
+import { subjectIn } from '#laboratory/playback/subject.ts';
+import { Narrator } from '#laboratory/story/narrator.ts';
+import { storyModel } from '#laboratory/story/story-model.ts';
+import { messagesModel } from '#laboratory/views/messages/messages-model.ts';
+import { recentKeys } from '#laboratory/views/network/scene/recent-keys.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { TRACE_LIMITS, TraceLog } from '#simulator/trace/log/trace-log.ts';
-import { currentNodes } from '../../context/nodes';
-import { subjectIn } from '../../playback/subject';
-import { Narrator } from '../../story/narrator';
-import { storyModel } from '../../story/story-model';
-import { recentKeys } from '../network/scene/recent-keys';
-import { messagesModel } from './messages-model';
 
 const KEYS = ['cart', 'seat', 'lamp'];
 
