@@ -1,5 +1,9 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
+import { create } from '#simulator/lab/node-lab.ts';
+import { useRuns } from './runs';
+import { formOf } from './clients';
+import { setKey } from './selected-key';
 import { persistForms } from './persist-forms';
 import { setRequestLevel } from './request-quorum';
 import { DEFAULT_KEY, useUiStore } from './ui-store';
@@ -7,6 +11,11 @@ import { useWorkload } from './workload';
 
 vi.mock('#simulator/lab/browser-session/page-hidden.ts');
 afterEach(() => vi.unstubAllGlobals());
+beforeAll(async () => {
+  const mainLab = await create();
+  useRuns.setState({ mainLab });
+  return () => mainLab.close();
+});
 
 it.each([true, false])(
   'opens the value of an earlier release’s form, typed: %s, and saves it with its key',
@@ -43,4 +52,23 @@ it('reads forms that were saved without a workload, and keeps the workload acros
 
   persistForms();
   expect(useWorkload.getState()).toMatchObject({ perSecond: 6, quorum: { r: 'local_quorum', w: 'local_quorum' } });
+});
+
+it('saves nothing while another tab has the cluster, and then takes that tab’s forms', () => {
+  const fields = (key: string, via: string) =>
+    JSON.stringify({ key, client: 'laptop', forms: { laptop: { via, blind: false } } });
+  const stored = new Map([['ringside.fields', fields('old', 'n4')]]);
+  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  const { mainLab } = useRuns.getState();
+  useRuns.setState({ mainLab: undefined });
+  persistForms();
+
+  stored.set('ringside.fields', fields('new', 'n2'));
+  setKey('only looked at');
+  vi.mocked(onPageHidden).mock.lastCall?.[0]();
+  expect(stored.get('ringside.fields')).toBe(fields('new', 'n2'));
+
+  useRuns.setState({ mainLab });
+  const ui = useUiStore.getState();
+  expect([ui.selectedKey, formOf(ui, 'laptop').via]).toEqual(['new', 'n2']);
 });

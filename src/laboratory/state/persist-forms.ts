@@ -51,24 +51,30 @@ const fieldsSchema = z.object({
   ),
 });
 
-/** Such a tab only watches the cluster of another. */
-const isReadOnly = ({ mainLab }: Runs): boolean => mainLab !== undefined && mainLab.narrate === undefined;
+/** False in a tab that waits for the cluster of another, watches it, or has lost its own to another. */
+const ownsCluster = ({ mainLab }: Runs): boolean =>
+  mainLab?.narrate !== undefined && mainLab.status().phase !== 'closed';
+
+/** What is stored, and the page's state, when this tab last read or wrote the forms. */
+const synchronised = () => ({ stored: JSON.stringify(readStored(STORAGE_KEY, fieldsSchema)), ui: useUiStore.getState() });
 
 const showsMainCluster = (): boolean => rootRunId(useRuns.getState().shown) === MAIN_RUN;
 
 /** Restores the saved forms, and saves them from then on. */
 export function persistForms(): void {
   restore();
+  let last = synchronised();
 
   // Another run's workload may not suit the main cluster.
   let workload = useWorkload.getState();
   const save = (): void => {
-    if (isReadOnly(useRuns.getState())) return;
+    if (!ownsCluster(useRuns.getState())) return;
 
     if (showsMainCluster()) workload = useWorkload.getState();
     const { selectedKey: key, forms } = mainRunState();
     const stored = Object.fromEntries([...forms].map(([name, form]) => [name, toStoredForm(form)]));
     writeStored(STORAGE_KEY, { key, client: useUiStore.getState().client, workload, forms: stored });
+    last = synchronised();
   };
   onPageHidden(save);
 
@@ -79,10 +85,9 @@ export function persistForms(): void {
     timer = setTimeout(save, SAVE_DELAY_MS);
   });
 
-  let beforeWatching = useUiStore.getState();
   useRuns.subscribe((now, before) => {
-    if (isReadOnly(now) && !isReadOnly(before)) beforeWatching = useUiStore.getState();
-    else if (isReadOnly(before) && !isReadOnly(now) && showsMainCluster()) takeOverForms(beforeWatching);
+    if (now.mainLab === before.mainLab || !ownsCluster(now) || !showsMainCluster()) return;
+    if (synchronised().stored !== last.stored) takeOverForms(last.ui);
   });
 }
 
