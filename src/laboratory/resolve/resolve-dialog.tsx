@@ -82,9 +82,11 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
   const readSiblings = { lab, key: keyName, ids, values: siblings ?? [], ancestry };
   const toolResult = tool?.resultFor(readSiblings);
   const ofFunction = toolResult !== undefined && 'value' in toolResult ? toolResult.value : undefined;
+  const functionDeletes = toolResult !== undefined && 'value' in toolResult && ofFunction === undefined;
   const suggestion = ofFunction === undefined ? (proposal.threeWay ?? proposal.union) : ofFunction;
   const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
   const value = parseValueInput(merged.text, merged.type);
+  const proposesDeletion = functionDeletes && edited === undefined;
 
   const context = response?.context === undefined ? {} : { context: response.context };
   const closeAndPut = (chosen: PlainValue) => {
@@ -109,10 +111,14 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
           <Button onClick={onClose}>Close</Button>
         ) : (
           <>
-            <Button disabled={!canAct} onClick={closeAndDeleteKey}>
+            <Button look={proposesDeletion ? 'primary' : 'plain'} disabled={!canAct} onClick={closeAndDeleteKey}>
               Delete the key
             </Button>
-            <Button look="primary" disabled={!canAct || !value.ok} onClick={() => value.ok && closeAndPut(value.value)}>
+            <Button
+              look={proposesDeletion ? 'plain' : 'primary'}
+              disabled={!canAct || !value.ok}
+              onClick={() => value.ok && closeAndPut(value.value)}
+            >
               Put merged value
             </Button>
           </>
