@@ -172,7 +172,9 @@ async function checkConflict(value: unknown, values: Options): Promise<number> {
   const accepted = values.accept ? first.suggestion : undefined;
   const result = accepted === undefined ? first : await checkWith(accepted);
   const { text, ...report } = result;
-  const acceptance = accepted === undefined ? '' : `\nAccepted the suggestion: ${JSON.stringify(accepted)}`;
+  const excused = first.excusedBySuggestion.join('; ');
+  const warning = excused && `The suggestion allows this in your own conflict: ${excused}. `;
+  const acceptance = accepted === undefined ? '' : `\n${warning}Accepted the suggestion: ${JSON.stringify(accepted)}`;
   console.log(
     values.json
       ? JSON.stringify({ ...report, accepted }, undefined, 2)

@@ -4,7 +4,7 @@ import { isDateTime } from '#base/text/date-text.ts';
 import { truncateEnd, truncateMiddle } from '#base/text/truncate.ts';
 import { isStamp } from '../conflicts/checker/own-conflict';
 import { valueText } from '../conflicts/model/diff';
-import { editedPlaces } from '../conflicts/model/edit-outcomes';
+import { differingPlaces } from '../conflicts/model/edit-outcomes';
 import { type PlaceStep, parseId, valueAt } from '../conflicts/model/edited-place';
 import { type Conflict, isArray, isList, isObject, isSame, keyFields } from '../conflicts/model/field';
 import { literalText, tagOf } from '../conflicts/model/tagged';
@@ -52,7 +52,7 @@ export const pathText = (steps: readonly PlaceStep[]): string => steps.map(stepN
 
 /** The parts in which the objects differ, and then their other fields. Timestamps come last. */
 function partsToShow([first, ...others]: readonly Value[], keys: readonly string[]): readonly (readonly PlaceStep[])[] {
-  const differing = editedPlaces({ base: first, siblings: others }).map(({ steps }) => steps);
+  const differing = differingPlaces({ base: first, siblings: others }).map(({ steps }) => steps);
   const same = Object.keys(first ?? {})
     .filter((name) => !keys.includes(name) && !differing.some(([step]) => step?.id === name))
     .map((id): PlaceStep[] => [{ spec: { type: 'record' }, tag: undefined, id, isMapKey: false }]);

@@ -346,6 +346,47 @@ describe('the table of edits', () => {
     editForm({ base: '1', siblings: ['2', '1'] });
     await expect.element(edits).toMatchTextContent(/^Base\s*Local\s*Remote/);
   });
+
+  it('the main button of Resolve deletes the key if the function does, until the user types a value', async () => {
+    const lab = await createLab({ nodes: 3 });
+    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    await phone.put('trip', { budget: 100 });
+    await laptop.get('trip');
+    await phone.put('trip', { budget: 80 }, { via: 'n1' });
+    await laptop.delete('trip', { via: 'n2' });
+    const openResolve = () =>
+      mount(<LinkedResolveDialog onClose={() => undefined} />, { lab, ui: { selectedKey: 'trip' } });
+
+    await openResolve();
+    await button('Debug this conflict').click();
+    await expect.poll(currentHash).toBe('#debug-conflict');
+    const ConflictPage = await loadConflictPage();
+    await mount(<ConflictPage />, { lab });
+    editForm({ code: '(base, local, remote) => undefined' });
+    await expect.element(edits).toMatchTextContent('phone’s edit is overruled');
+
+    await openResolve();
+    await expect.element(button('Delete the key')).toHaveClass('bg-accent');
+    expect(button('Put merged value')).not.toHaveClass('bg-accent');
+
+    await page.getByRole('dialog').getByRole('textbox').fill('{"budget":90}');
+    await expect.element(button('Put merged value')).toHaveClass('bg-accent');
+    expect(button('Delete the key')).not.toHaveClass('bg-accent');
+  });
+
+  it('the row of a record that is marked as deleted says that it hides an edit', async () => {
+    const base = { title: 'tea' };
+    await openConflict({
+      base,
+      siblings: [{ title: 'jam' }, { ...base, deleted: true }],
+      mergeFunction: '() => ({ title: "jam", deleted: true })',
+      call: 'merge()',
+    });
+    await expect
+      .element(edits)
+      .toMatchTextContent(/title: "jam".*local’s edit is in a record that is marked as deleted/);
+    await expect.element(verdict).toHaveAttribute('data-tone', 'warning');
+  });
 });
 
 const guide = await commands.readFile('docs/fix-a-conflict.md');

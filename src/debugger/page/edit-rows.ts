@@ -305,6 +305,7 @@ function rowOf(place: EditedPlace, table: Table): EditRow {
       // The base lacks an item that only a tombstone shows to be removed.
       const isShown =
         list !== undefined ||
+        (kind === 'marked' && !isSame(parts.siblings[side], parts.base)) ||
         table.base === undefined ||
         (parts.base === undefined && parts.siblings[side] !== undefined);
       return isShown ? cell : wordCell('unchanged');

@@ -10,7 +10,7 @@ import {
 import { counterValue, isSameChange } from '../conflicts/checker/same-change';
 import type { Tone } from '../conflicts/checker/verdict';
 import { isSummed, typeName } from '../conflicts/model/edit-outcomes';
-import type { EditedPlace, SiblingEdit } from '../conflicts/model/edited-place';
+import { type EditedPlace, removes, type SiblingEdit } from '../conflicts/model/edited-place';
 import { isArray } from '../conflicts/model/field';
 import { sideName } from '../conflicts/model/intended';
 import type { ModelSpec } from '../conflicts/model/model-spec';
@@ -37,7 +37,8 @@ function keptText(place: EditedPlace): string {
 function droppedRemark(place: EditedPlace, edit: SiblingEdit): Remark {
   const fate = fateOfDropped(place, edit);
   const owner = `${sideName(edit.sibling, place.sideNames)}’s`;
-  const deed = place.kind === 'order' ? 'order' : edit.value === undefined ? 'removal' : 'edit';
+  const deed = place.kind === 'order' ? 'order' : removes(edit) ? 'removal' : 'edit';
+  if (edit.isHidden) return remark('warning', `${owner} edit is in a record that is marked as deleted`);
   if (fate === 'overruled') {
     const time = goesBackInTime(place.merged, edit.value) ? ' by an earlier time' : '';
     // Without the base, the overruled value may be the old one.

@@ -51,6 +51,7 @@ import {
   waivedLaws,
   withModel,
 } from './search';
+import { excusedBy } from './suggested-excuses';
 import { checkTable, findIntendedErrors } from './table-check';
 import { timeZonesForEdits } from './timestamps';
 import { type LoadedCode, loadOwnInvariant, loadUserCode } from './user-code';
@@ -90,8 +91,10 @@ export async function judgeOwnConflict(given: MergeCheck, { call, doubt, evaluat
   const observed = await runSteps(observeConflict(evaluate, parseCall(call), given, await loadOwnInvariant(given)));
   if (given.call !== undefined) requireKnownNames(call, observed.results[0], names);
 
-  const { model, expected, ancestry } = given;
-  return { observed, own: checkOwnConflict({ ...observed, call, doubt, ancestry }, { model, expected, readsJson }) };
+  const { expected, ancestry } = given;
+  const judgeUnder = (model: ModelSpec) =>
+    checkOwnConflict({ ...observed, call, doubt, ancestry }, { model, expected, readsJson });
+  return { observed, own: judgeUnder(given.model), judgeUnder };
 }
 
 function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
@@ -160,7 +163,7 @@ export async function runMergeCheck(
   const judged = await judgeOwnConflict(given, code);
   // The search has no clock if a cluster's nodes would have none, but the debugger always has one.
   const lacksClock = judged.observed.results.some((one) => 'error' in one && one.name === 'Refused');
-  const { own } = lacksClock ? await judgeOwnConflict(given, await load(true)) : judged;
+  const { own, judgeUnder } = lacksClock ? await judgeOwnConflict(given, await load(true)) : judged;
 
   const check = mapConflict(plainConflict(given), code.data.parseText);
   const { call, signature } = code;
@@ -191,6 +194,9 @@ export async function runMergeCheck(
   const verdict = decideVerdict([...ownGrounds, ...searched]);
   const isDecisive = restsOnExpected(verdict);
 
+  const suggestion = isDecisive
+    ? undefined
+    : model && { model, ...(suggestedSignature && { signature: suggestedSignature }) };
   const waived = waivedLaws(check.model, signature);
   const report = {
     verdict: verdict.outcome,
@@ -206,9 +212,8 @@ export async function runMergeCheck(
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet: [...search.selfSet],
     questions: verdict.questions,
-    suggestion: isDecisive
-      ? undefined
-      : model && { model, ...(suggestedSignature && { signature: suggestedSignature }) },
+    suggestion,
+    excusedBySuggestion: excusedBy(suggestion, own, check.model, judgeUnder),
     violations,
     counterexample: first && (await toCounterexample(search, first, page)),
     model: allFields(root).map(({ path, spec, source }) => ({ path, spec, source })),

@@ -27,6 +27,7 @@ import {
 import { mapConflict } from '../model/json-strings';
 import { type FieldSpec, type ModelSpec, type RemovalPolicy, specText } from '../model/model-spec';
 import { declaredSpec, describeMismatch, resolveModel, rulesOf } from '../model/resolve-model';
+import { findSoftDeletion, isJudgedAsRemoval, type SoftDeletion } from '../model/soft-deletion';
 import { contentOf, plainConflict, tagOf, toPlain } from '../model/tagged';
 import { checkResult, type FieldError, findMisplacedItems } from './field-rules';
 
@@ -108,6 +109,22 @@ function ruleOnRemoval(site: Site, spec: FieldSpec, policy: RemovalPolicy): read
   return errors.length === 0
     ? []
     : [{ ...site, scope: 'value', ruling: rulingFrom(errors, { ...spec, conflict: policy }) }];
+}
+
+/** The policy for removals also holds for a record that is marked as deleted. */
+function ruleOnMark(
+  site: Site,
+  { removers, editors, isRemoved }: SoftDeletion,
+  spec: FieldSpec,
+): readonly SiteRuling[] {
+  if (spec.conflict === undefined || editors.length === 0) return [];
+
+  const removalWins = spec.conflict === 'remove-wins';
+  if (removalWins === isRemoved) return [];
+
+  const allowed = (removalWins ? removers : editors).map((side) => toPlain(site.siblings[side]));
+  const message = `${nameOf(site)} ${isRemoved ? 'is' : 'is not'} deleted, although the data model says ${spec.conflict}`;
+  return [{ ...site, scope: 'value', ruling: { status: 'broken', spec, allowed, message } }];
 }
 
 function ruleOnOrder(site: Site, list: FieldSpec, spec: FieldSpec): readonly SiteRuling[] {
@@ -221,7 +238,11 @@ function rulingsAt(site: Site, model: ModelSpec, removal?: FieldSpec): readonly 
 
   const isRemoved = base !== undefined && siblings.includes(undefined);
   if (isRemoved && removal?.conflict !== undefined) return ruleOnRemoval(site, removal, removal.conflict);
-  if (Object.keys(modelWithin(model, names).fields ?? {}).length === 0) return [];
+
+  const deletion = findSoftDeletion(site, model);
+  const isMarked = deletion !== undefined && isJudgedAsRemoval(site, deletion);
+  const ofMark = isMarked && removal !== undefined ? ruleOnMark(site, deletion, removal) : [];
+  if (Object.keys(modelWithin(model, names).fields ?? {}).length === 0) return ofMark;
 
   const declared = declaredSpec(model, names);
   if (declared?.type === 'ignore') return [];
@@ -231,6 +252,7 @@ function rulingsAt(site: Site, model: ModelSpec, removal?: FieldSpec): readonly 
 
   const softDeletion = declared?.deletedFlag === undefined ? [] : ruleOnSoftDeletion(site, declared, model);
   if (softDeletion.length > 0) return softDeletion;
+  if (isMarked) return ofMark;
 
   const present = [base, ...siblings, merged].filter((one) => one !== undefined);
   const spec =

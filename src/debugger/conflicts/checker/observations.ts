@@ -22,9 +22,9 @@ import {
 } from '../model/field';
 import type { RowTitle } from '../model/intended';
 import { mapConflict } from '../model/json-strings';
+import { divergenceText } from './divergence';
 import { isMergedWhole, judgeMerge } from './judge';
 import type { Subject } from './laws';
-import { divergenceText } from './own-conflict';
 import { applyEdit, type Edit, listSituations, type Site, type Situation, valueAt } from './situations';
 
 /** `changed`: the result may include the edit, but does not follow from the edits. */

@@ -17,10 +17,10 @@ import { plainConflict, toPlain, untagUndefined } from '../model/tagged';
 import { hasNewMarkers } from '../model/text-edits';
 import { type Difference, findDifferences } from '../values/differences';
 import type { CallDoubt } from './call-doubt';
+import { divergenceText, reorderingText } from './divergence';
 import { compareWithExpected, type Expectation } from './expected';
 import {
   describeOwnConflict,
-  divergenceText,
   findingsAsGiven,
   findingsAt,
   isDefect,
@@ -100,8 +100,13 @@ function findDivergence({ conflict, results }: OwnRun, own: OwnConflict, { model
 
   // An inferred type cannot say that a difference, such as the order of a list, does not matter.
   const open = findDifferences(given.value, swapped.value).find(({ keys = [] }) => !isDeclared(model, keys));
+  if (open === undefined) return undefined;
+
   const finding = own.findings.find(({ order }) => order === 'swapped');
-  return open && `with the arguments swapped, ${finding?.text ?? swappedText(open)}`;
+  return (
+    reorderingText(given.value, swapped.value, model) ??
+    `with the arguments swapped, ${finding?.text ?? swappedText(open)}`
+  );
 }
 
 function summaryOf({ edits }: OwnConflict, [given, swapped]: OwnRun['results'], divergence: string | undefined) {

@@ -6,14 +6,13 @@ import { joinWithAnd } from '#base/text/format-list.ts';
 import type { CallOutput, CodeFailure } from '#simulator/sandbox/modules/load-modules.ts';
 import type { OptionalJson } from '#store/protocol/versions/three-way.ts';
 import { isTimestampValue, isWallTime } from '../model/clock';
-import { diff, locationText, valueText, withIdLabels } from '../model/diff';
+import { locationText, valueText, withIdLabels } from '../model/diff';
 import { editedPlaces, replacedIndex, typeName } from '../model/edit-outcomes';
-import type { EditedPlace, SiblingEdit } from '../model/edited-place';
+import { type EditedPlace, removes, type SiblingEdit } from '../model/edited-place';
 import {
   type Conflict,
   compareFieldValues,
   distinct,
-  type Field,
   isArray,
   isList,
   isPresent,
@@ -195,7 +194,7 @@ export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdi
   if (change !== undefined) return fateOfChange(change);
   if (isMiscounted(place)) return 'lost';
   if (kind === 'moved') return fateOfMove(place);
-  if (place.moveProblem !== undefined || kind === 'deletion') return 'overruled';
+  if (place.moveProblem !== undefined || kind === 'deletion' || kind === 'marked') return 'overruled';
   if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
   if (value === undefined) return 'brought back';
   return kind === 'order' ? 'reordered' : 'lost';
@@ -242,6 +241,21 @@ export function findingsAt(place: EditedPlace): readonly PlaceFinding[] {
   return [{ fate: isMiscounted(place) ? 'lost' : 'wrong', at, text }];
 }
 
+/** For an edit that lost at a record which a side marked as deleted. */
+function markedText(place: EditedPlace, { sibling, value, isRemoval, isHidden }: SiblingEdit): string {
+  const { at, flag, merged, sideNames } = place;
+  const side = sideName(sibling, sideNames);
+  const record = at === ROOT ? 'the record' : placeText(place);
+  const mark = flag === 'deleted' ? 'as deleted' : `as deleted with ${flag}`;
+  if (isRemoval) {
+    const removal = value === undefined ? `removed ${record}` : `marked ${record} ${mark}`;
+    return `${side} ${removal}, but the result keeps the edited record`;
+  }
+
+  if (isHidden) return `${side} edited ${record}, but that edit is in a record that is marked ${mark}`;
+  return `${side} edited ${record}, but the result ${merged === undefined ? 'lacks it' : `has it marked ${mark}`}`;
+}
+
 function editFindingsAt(edited: EditedPlace): readonly PlaceFinding[] {
   const { at, base, edits, merged, kind, moveProblem } = edited;
   const place = placeText(edited);
@@ -249,6 +263,10 @@ function editFindingsAt(edited: EditedPlace): readonly PlaceFinding[] {
   if (edited.possibleRemoval !== undefined) {
     const fact = merged === undefined ? `the result lacks ${place}, which` : `the result has ${place}, but it`;
     return [{ fate: 'unexplained', at, text: `${fact} may have been removed: ${edited.possibleRemoval}` }];
+  }
+  if (kind === 'marked') {
+    const losers = edits.filter(({ outcome }) => outcome === 'dropped');
+    return losers.map((edit) => ({ fate: 'overruled', at, text: markedText(edited, edit) }));
   }
   if (kind === 'copy') return [{ fate: 'left unresolved', at, text: `${place} holds a copy of one side’s version` }];
   if (kind === 'duplicated' && isArray(merged))
@@ -322,13 +340,6 @@ function editFindingsAt(edited: EditedPlace): readonly PlaceFinding[] {
 /** Orders places as the headline orders their findings. A place without any comes last. */
 export const rankOfPlace = (place: EditedPlace): number => Math.min(Number.MAX_VALUE, ...findingsAt(place).map(rankOf));
 
-/** Describes the first difference between what two devices store after merging with their own side first. */
-export function divergenceText(root: Field, one: OptionalJson, other: OptionalJson): string | undefined {
-  const [{ at = '', before, after } = {}] = diff(root, one, other);
-  const values = `${valueText(before, after)} on one and ${valueText(after, before)} on the other`;
-  return at === '' ? undefined : `${locationText(withIdLabels(at))} is ${values}`;
-}
-
 /**
  * True if two sides changed one value in different ways, or one moved an item that another edited. Their timestamps
  * always differ, so those do not count.
@@ -336,7 +347,8 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
 export const hasCompetingEdits = (conflict: Conflict): boolean =>
   editedPlaces(conflict).some(
     ({ at, edits, move }) =>
-      Boolean(move?.editors.length) || (!isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1),
+      Boolean(move?.editors.length) ||
+      (!isStamp(at) && distinct(edits.map((edit) => (removes(edit) ? undefined : edit.value))).length > 1),
   );
 
 export function pathOf({ steps }: EditedPlace): string {

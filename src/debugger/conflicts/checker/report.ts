@@ -96,6 +96,8 @@ export interface MergeReport {
   readonly questions: readonly string[];
   /** If the verdict is inconclusive: a model or signature that fits the function's behaviour. */
   readonly suggestion: Suggestion | undefined;
+  /** What the suggested model would allow in the user's own conflict, as clauses. */
+  readonly excusedBySuggestion: readonly string[];
   /** One finding for each violated law, data loss first. */
   readonly violations: readonly Finding[];
   /**
@@ -197,8 +199,9 @@ export function excusedLines(findings: Findings, shown: readonly ShownRow[]): re
     const losses = rows.filter((row) => row.excuse === excuse).map(({ title }) => title);
     return `${isPass ? 'Also excused' : 'The suggested model would allow'}: ${losses.join('; ')} (reason: ${excuse}).`;
   });
-  const yours = `${isPass ? 'The model allows' : 'The suggested model would allow'} this in your own conflict: ${own.findings.map(findingText).join('; ')}.`;
-  return own.findings.length > 0 && (isPass || (suggestion && !suggestion.signature)) ? [yours, ...lines] : lines;
+  const inOwn = isPass ? own.findings.map(findingText) : findings.excusedBySuggestion;
+  const yours = `${isPass ? 'The model allows' : 'The suggested model would allow'} this in your own conflict: ${inOwn.join('; ')}.`;
+  return inOwn.length > 0 ? [yours, ...lines] : lines;
 }
 
 export function ignoredCallsText(ignored: NonNullable<CallOutput['ignored']>): string {

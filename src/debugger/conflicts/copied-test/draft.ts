@@ -199,7 +199,8 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
   let value = 'value' in unsettled ? unsettled.value : siblings[0];
   for (const { kind, steps, merged } of editedPlaces(conflict, { value }, input.model)) {
     const part = siblings.map((side) => valueAt(side, steps));
-    const isHidden = kind === 'duplicated' || kind === 'retyped' || (!isPresent(merged) && part.every(isPresent));
+    const isMissing = kind !== 'marked' && !isPresent(merged) && part.every(isPresent);
+    const isHidden = kind === 'duplicated' || kind === 'retyped' || isMissing;
     if (isHidden)
       value = withPart(
         value,
@@ -244,7 +245,9 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
     }
 
     const isOpen = fates.includes('unexplained') && place.possibleRemoval === undefined;
-    const returned = isOpen ? [{ source: 'your function', value: merged }] : [];
+    const isOwnRecord = kind === 'marked' && !edits.some((one) => isSame(one.value, merged));
+    const returned =
+      isOpen || (isOwnRecord && fates.includes('overruled')) ? [{ source: 'your function', value: merged }] : [];
     const options = [...optionsAt(place, choose), ...returned];
     // The current time is only a note, but it should not replace the time of an item that a side has just added.
     const isNote = 'value' in result && kind === undefined && textOf(valueAt(result.value, steps)) !== textOf(merged);

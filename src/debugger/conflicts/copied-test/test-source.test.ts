@@ -315,6 +315,12 @@ it('a test of plain JSON has the lost edit as its title, formatted data, and no 
 it.each([
   [{ ...TEXT, mergeFunction: exported('remote') }, 'test("keeps local\'s addition of long"'],
   [{ ...RECORDS, mergeFunction: exported('local') }, 'test("keeps remote\'s change to b"'],
+  [{ ...RECORDS, mergeFunction: exported('({ a: 2, b: 2 })') }, "keeps local's change to a and remote's change to b\""],
+  [{ ...RECORDS, mergeFunction: exported('local.c.d') }, "keeps local's change to a and remote's change to b\""],
+  [
+    { base: [], siblings: [['a', 'b'], ['c']], mergeFunction: exported('[...local, ...remote].sort()') },
+    "test('keeps every edit'",
+  ],
   [
     { ...RECORDS, mergeFunction: `import log from 'pino';\nimport './setup';\n${exported('local')}` },
     "which the debugger skipped or replaced: 'pino', './setup'.",

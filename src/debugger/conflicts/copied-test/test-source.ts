@@ -3,6 +3,7 @@
 // biome-ignore-all lint/style/noRestrictedGlobals: formats a given time and does not read the clock
 import { LabError } from '#base/lab-error.ts';
 import { textDigest } from '#base/sha256.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
 import {
   asPouchDbLeaves,
   FRAMEWORK_FIELDS,
@@ -19,7 +20,7 @@ import { judgedPlaces } from '../checker/judged-places';
 import { placeText, rankOfPlace } from '../checker/own-conflict';
 import { readResult } from '../checker/read-result';
 import { asPassed, type ResultShape } from '../checker/run-call';
-import { type EditedPlace, parseId, type SiblingEdit } from '../model/edited-place';
+import { type EditedPlace, parseId, removes, type SiblingEdit } from '../model/edited-place';
 import { type Conflict, isList, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { untagUndefined } from '../model/tagged';
@@ -232,11 +233,12 @@ function callLines({ expression, signature, takesAll }: CallPlan, { base, siblin
 }
 
 const MAX_NAME_LENGTH = 40;
+const MAX_NAMED_EDITS = 2;
 
 /** Such as `removal of tea`. Of a text's changes, it names one that the result lacks. */
-function editName(place: EditedPlace, { sibling, value }: SiblingEdit): string {
+function editName(place: EditedPlace, edit: SiblingEdit): string {
   const { at, steps, base, kind, text } = place;
-  const changes = text?.changes.filter((one) => one.sibling === sibling) ?? [];
+  const changes = text?.changes.filter((one) => one.sibling === edit.sibling) ?? [];
   const { added = '', removed = '' } = changes.find(({ loss }) => loss) ?? changes[0] ?? {};
   const words = (added || removed).trim().replace(/\s+/g, ' ');
   if (words !== '' && words.length <= MAX_NAME_LENGTH)
@@ -247,11 +249,11 @@ function editName(place: EditedPlace, { sibling, value }: SiblingEdit): string {
   const id = step && isList(step.spec) ? parseId(step.id) : undefined;
   const name = typeof id === 'string' && id.length <= MAX_NAME_LENGTH ? id : placeText(place);
   if (place.kind === 'moved') return `move of ${name}`;
-  if (value === undefined) return `removal of ${name}`;
+  if (removes(edit)) return `removal of ${name}`;
   return `${base === undefined ? 'addition of' : 'change to'} ${name}`;
 }
 
-/** Names an edit that the expected value has, and preferably one that the result gets wrong. */
+/** Names what the result gets wrong. If that is nothing or everything, the title is about the whole expected value. */
 function titleOf({ conflict: given, expected, result = { value: expected }, json, model }: TestCase): string {
   if (
     untagUndefined(expected) === undefined
@@ -267,8 +269,8 @@ function titleOf({ conflict: given, expected, result = { value: expected }, json
   const editsOf = (places: readonly EditedPlace[]) =>
     places.flatMap((place) => place.edits.map((edit) => ({ place, edit, id: textOf([place.at, edit.sibling]) })));
   const isKept = ({ edit }: { readonly edit: SiblingEdit }) => edit.outcome === 'kept' || edit.outcome === 'combined';
-  const titleFor = ({ place, edit }: { readonly place: EditedPlace; readonly edit: SiblingEdit }) =>
-    `keeps ${sideName(edit.sibling, place.sideNames)}'s ${editName(place, edit)}`;
+  const nameOf = ({ place, edit }: { readonly place: EditedPlace; readonly edit: SiblingEdit }) =>
+    `${sideName(edit.sibling, place.sideNames)}'s ${editName(place, edit)}`;
 
   const approved = placesIn({ value: untagUndefined(expected) });
   const actual = placesIn(result);
@@ -276,7 +278,7 @@ function titleOf({ conflict: given, expected, result = { value: expected }, json
   const wrong = editsOf(actual).filter((one) => !isKept(one) || one.place.kind === 'duplicated');
   const missed = wrong.filter(({ id }) => required.some((one) => one.id === id));
   const [worst] = missed.toSorted((a, b) => rankOfPlace(a.place) - rankOfPlace(b.place));
-  if (worst !== undefined) return titleFor(worst);
+  if (worst !== undefined && 'value' in result) return `keeps ${nameOf(worst)}`;
 
   // The result may have every edit, and still differ from the expected value.
   const differs = ({ at, merged }: EditedPlace, others: readonly EditedPlace[]) =>
@@ -291,7 +293,10 @@ function titleOf({ conflict: given, expected, result = { value: expected }, json
     'value' in result &&
     compareWithExpected({ conflict: given, expected, model, withDates: false }, result).isReordered;
   if (isFailing) return 'gets the order right';
-  return required[0] ? titleFor(required[0]) : 'merges the conflict';
+  if (required.length > 0 && required.length <= MAX_NAMED_EDITS) return `keeps ${joinWithAnd(required.map(nameOf))}`;
+
+  const keepsAll = required.length > 0 && required.length === editsOf(approved).length;
+  return keepsAll ? 'keeps every edit' : 'merges the conflict';
 }
 
 /** Throws LabError `bad-arguments` if the call is invalid, or if no test could agree with the debugger. */

@@ -39,6 +39,7 @@ import type { FieldSpec, ModelSpec } from './model-spec';
 import { findMovedItems, type MovedItem, withCompetingMoves, withMoves, withoutMovedContent } from './moves';
 import { withPossibleRemovals } from './possible-removals';
 import { declaredSpec } from './resolve-model';
+import { findSoftDeletion, isJudgedAsRemoval, softDeletionPlaces } from './soft-deletion';
 import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
 import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
 import { UNSPACED } from './text-diff';
@@ -63,6 +64,8 @@ interface Comparison {
   readonly isBaseUnknown?: boolean;
   readonly hasResult: boolean;
   readonly model: ModelSpec;
+  /** True if a field that marks its record as deleted is compared like any other. */
+  readonly ignoresMarks?: boolean;
 }
 
 type Result = { readonly value: OptionalJson };
@@ -153,8 +156,12 @@ function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace
 export const editedPlacesOf = (field: Field, { base, siblings }: Conflict, merged: OptionalJson) =>
   placesIn(
     { at: ROOT, steps: [], base, siblings, merged, field },
-    { hasBase: true, hasResult: true, model: {} },
+    { hasBase: true, hasResult: true, model: {}, ignoresMarks: true },
   ).filter(isJudged);
+
+/** The smallest parts in which other values differ from `base`. */
+export const differingPlaces = (values: Conflict): readonly EditedPlace[] =>
+  placesIn(rootSite(values, undefined), { hasBase: true, hasResult: false, model: {}, ignoresMarks: true });
 
 function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] {
   const { at, base, siblings, field } = given;
@@ -168,6 +175,10 @@ function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] 
   const declared = declaredSpec(comparison.model, names);
   const hasSidesValue = () => !hasResult || siblings.some((one) => isSame(one, merged));
   if (declared?.type === 'ignore' || (declared?.type === 'writer' && hasSidesValue())) return [];
+
+  const deletion = comparison.ignoresMarks ? undefined : findSoftDeletion(parts, comparison.model);
+  if (deletion !== undefined && isJudgedAsRemoval(parts, deletion))
+    return softDeletionPlaces(parts, deletion, hasResult, (record) => placesIn(record, comparison));
 
   const present = [base, ...siblings, merged].filter((value) => value !== undefined);
   const holders = siblings.filter((value) => value !== undefined).length;

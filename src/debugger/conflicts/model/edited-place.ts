@@ -52,6 +52,10 @@ export interface SiblingEdit {
   readonly value: OptionalJson;
   /** Undefined if the merge has no result. */
   readonly outcome: EditOutcome | undefined;
+  /** At a `marked` place: true if the sibling marked the record as deleted, or removed it. */
+  readonly isRemoval?: boolean;
+  /** At a `marked` place: true if the result has this edit, but in a record that is marked as deleted. */
+  readonly isHidden?: boolean;
 }
 
 export interface Ruling {
@@ -78,8 +82,11 @@ export interface EditedPlace {
    * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
    * field that holds a side's whole version. `deletion`: a side deleted the key, and the result merges the other sides.
    * `moved`: `steps` lead to an item's old place, and the edits are its move. Its content has places of its own.
+   * `marked`: a side marked the record as deleted. If the result has it unmarked, its fields may have places of their own.
    */
-  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion' | 'moved';
+  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion' | 'moved' | 'marked';
+  /** For `marked`: the field that holds the mark. */
+  readonly flag?: string | undefined;
   /** True if `edits` are only the sides' values, of which any may be the old one. */
   readonly isBaseUnknown?: boolean;
   /** True for a declared counter, or a sum of the sides' values, that cannot be checked without the base. */
@@ -98,6 +105,9 @@ export interface EditedPlace {
   /** Why a side may have removed this item, although neither the base nor the model shows it. */
   readonly possibleRemoval?: string;
 }
+
+/** True if the sibling removed the value, or marked it as deleted. */
+export const removes = ({ value, isRemoval = false }: SiblingEdit): boolean => value === undefined || isRemoval;
 
 /** The id of a repeated item, or of one with several key fields, is not JSON text. */
 export const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));

@@ -14,6 +14,7 @@ import {
   type Move,
   namesOf,
   type PlaceStep,
+  removes,
   type SiblingEdit,
   type Site,
 } from './edited-place';
@@ -23,6 +24,7 @@ import { mapConflict } from './json-strings';
 import type { ModelSpec } from './model-spec';
 import { NAMES } from './occurrences';
 import { declaredSpec, rulesOf } from './resolve-model';
+import { findSoftDeletion } from './soft-deletion';
 import { contentOf } from './tagged';
 
 export interface MovedItem extends Omit<Move, 'copyCount'> {
@@ -142,6 +144,13 @@ function followItem(root: Site, { steps: from, base }: Site, lookup: Lookup): Mo
   return { from, to, movers, editors, content, copies };
 }
 
+/** An item that a side marked as deleted was removed, which competes with its move, unless the result has both edits. */
+function isMovedAgainstMark({ content, movers, copies }: MovedItem, model: ModelSpec): boolean {
+  const deletion = findSoftDeletion(content, model);
+  if (deletion === undefined || deletion.removers.some((side) => movers.includes(side))) return false;
+  return copies[1] === undefined || !deletion.isRemoved;
+}
+
 /** Finds the items that left one collection and entered a sibling of it, with their id and most of their content. */
 export function findMovedItems(root: Site, model: ModelSpec): readonly MovedItem[] {
   const changed = changedEntries(root, model);
@@ -154,7 +163,7 @@ export function findMovedItems(root: Site, model: ModelSpec): readonly MovedItem
   return changed
     .filter(({ base, steps }) => base !== undefined && (addedIds.has(steps.at(-1)?.id) || shortest < steps.length))
     .flatMap((origin) => followItem(root, origin, lookup) ?? [])
-    .filter(({ to }) => !holdsTombstones(to, model));
+    .filter((item) => !holdsTombstones(item.to, model) && !isMovedAgainstMark(item, model));
 }
 
 /** Replaces the part that `steps` lead to, if the value has it. */
@@ -271,7 +280,7 @@ export function withCompetingMoves(places: readonly EditedPlace[]): readonly Edi
   for (const origin of places) {
     const { steps, edits, sideNames } = origin;
     const step = steps.at(-1);
-    const isTaken = edits.length > 1 && edits.every(({ value, outcome }) => value === undefined && outcome === 'kept');
+    const isTaken = edits.length > 1 && edits.every((edit) => removes(edit) && edit.outcome === 'kept');
     if (step === undefined || !isTaken) continue;
 
     const matches = edits.map(({ sibling }) => places.filter((place) => isDestination(place, step, sibling)));

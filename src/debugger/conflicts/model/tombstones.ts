@@ -75,7 +75,7 @@ export function writeTimeOf(item: OptionalJson): OptionalJson {
 }
 
 /** Positive if the item was written after all of these tombstones. Undefined if either lacks a time. */
-function compareWithTombstones(item: OptionalJson, tombstones: readonly OptionalJson[]): number | undefined {
+export function compareWithTombstones(item: OptionalJson, tombstones: readonly OptionalJson[]): number | undefined {
   const written = writeTimeOf(item);
   const times = tombstones.flatMap((one) => (isObject(one) ? Object.values(one) : [one])).filter(isWallTime);
   return written === undefined || times.length === 0 ? undefined : byTime(written, times.sort(byTime).at(-1));
