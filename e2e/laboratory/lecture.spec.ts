@@ -163,7 +163,7 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
     await button(page, 'Show n1').click();
     await button(page, 'Flush now').click();
     await button(page, 'Compact now').click();
-    await note(/has merged/);
+    await stepTo(/has merged/);
     await idle(1000);
   });
 
