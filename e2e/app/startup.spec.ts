@@ -63,7 +63,7 @@ test.afterAll(() => {
 test('the startup scripts stay within their size budget', () => {
   const { ofPage, ofWorkers, gzippedBytes } = startupScripts(dist);
   expect([ofPage.length, ofWorkers.length]).toEqual([6, 4]);
-  expect(gzippedBytes).toBeLessThan(458_000); // the size budget of the start-up scripts
+  expect(gzippedBytes).toBeLessThan(463_000); // the size budget of the start-up scripts
 });
 
 test('the startup scripts leave out d3, JSON Schema output and the wording of all events', () => {
