@@ -1,7 +1,13 @@
 // Checks the safety of ring changes (rule 33): a ring version has one content, a term has one claimant, and a completed
 // change is never undone. Must hold at all times.
 import { getOrInsert } from '#base/collections.ts';
-import { isNewerRing, membersAfter, sameChange, versionText } from '#store/protocol/ring/configuration.ts';
+import {
+  isDroppedJoin,
+  isNewerRing,
+  membersAfter,
+  sameChange,
+  versionText,
+} from '#store/protocol/ring/configuration.ts';
 import type { RingChange, Settings } from '../../trace/events/event';
 import type { AdoptedRing } from '../trace-model/ring-history';
 import type { Run } from '../trace-model/run';
@@ -32,6 +38,7 @@ export function checkRingAgreement({ events, settings }: Run): CheckResult {
 }
 
 function changeText(change: RingChange): string {
+  if (change.kind !== 'remove' && change.isDropped) return `drop the join of ${change.member.id}`;
   if (change.kind === 'add') return `add ${change.member.id}`;
   return change.kind === 'remove' ? `remove ${change.node}` : `replace ${change.node} with ${change.member.id}`;
 }
@@ -52,7 +59,7 @@ function secondClaimantProblem({ nodes }: Settings, older: AdoptedRing, newer: A
 function undoneChangeProblem(older: AdoptedRing, newer: AdoptedRing): string | undefined {
   const undone = older.changes.find((change, i) => {
     const kept = i === newer.changes.length ? newer.change : newer.changes[i];
-    return kept === undefined || !sameChange(kept, change);
+    return kept === undefined || !sameChange(kept, change) || isDroppedJoin(kept) !== isDroppedJoin(change);
   });
   return undone && `“${changeText(undone)}” was complete in term ${older.term}, but is undone in term ${newer.term}`;
 }

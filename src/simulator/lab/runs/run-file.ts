@@ -25,7 +25,7 @@ const VERSIONS = Array.from({ length: NEWEST_VERSION }, (_, i) => i + 1);
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
  */
-export const PROTOCOL_REVISION = 8;
+export const PROTOCOL_REVISION = 9;
 export const MAX_VIEW_CHANGES = 1000;
 const MAX_COMMANDS = 1_000_000;
 const MAX_SESSIONS_BYTES = 64 * 1024 * 1024;

@@ -17,10 +17,11 @@ const member = exactObject('field', {
   dc: name.optional(),
   tokens: z.array(z.int()).max(64).optional(),
 });
+const join = { member, isDropped: z.literal(true).optional() };
 const change = z.discriminatedUnion('kind', [
-  exactObject('field', { kind: z.literal('add'), member }),
+  exactObject('field', { kind: z.literal('add'), ...join }),
   exactObject('field', { kind: z.literal('remove'), node: name }),
-  exactObject('field', { kind: z.literal('replace'), node: name, member }),
+  exactObject('field', { kind: z.literal('replace'), node: name, ...join }),
 ]);
 const changes = z.array(change).max(10_000);
 

@@ -2,7 +2,7 @@
 
 import { dcField } from '#base/dc-field.ts';
 import type { NodeId } from '#base/ids.ts';
-import { leavingNodeOf } from '#store/protocol/ring/configuration.ts';
+import { effectiveChanges, leavingNodeOf } from '#store/protocol/ring/configuration.ts';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, ClusterView, RingView } from '../views/views';
 import type { Mutable, Projection } from './projection';
@@ -164,7 +164,7 @@ export function gossipMembersOf(
   first: readonly NodeSettings[],
   { changes, change }: EventOf<'RingAdopted'>,
 ): ReadonlySet<NodeId> {
-  const joining = change === undefined || change.kind === 'remove' ? [] : [change.member];
+  const joining = change === undefined || change.kind === 'remove' || change.isDropped ? [] : [change.member];
   return new Set([...membersAfterChanges(first, changes), ...joining].map(({ id }) => id));
 }
 
@@ -178,7 +178,7 @@ function joiningNodes({ added, members, changes }: RingState): readonly NodeId[]
 
 function membersAfterChanges(first: readonly NodeSettings[], changes: readonly RingChange[]): readonly NodeSettings[] {
   let members = first;
-  for (const change of changes) {
+  for (const change of effectiveChanges(changes)) {
     if (change.kind === 'add') members = [...members, change.member];
     else if (change.kind === 'remove') members = members.filter(({ id }) => id !== change.node);
     else members = members.map((one) => (one.id === change.node ? change.member : one));

@@ -2,6 +2,7 @@
 
 import { isLargeCluster } from '#base/cluster-size.ts';
 import { type NodeId, usFromMs } from '#base/ids.ts';
+import { isDroppedJoin } from '#store/protocol/ring/configuration.ts';
 import type { RingChange } from '../events/event';
 import { changesFaults, hasCutLink, isCut, isResponsive, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
@@ -121,8 +122,7 @@ export class RingBeats {
 
       case 'RingAdopted':
         this.abandon(event.extras?.abandoned ?? []);
-        if (progress !== undefined && event.changes.some((done) => isSameChange(done, progress.change)))
-          this.finish(progress);
+        if (progress !== undefined) this.finishIfComplete(progress, event);
         return;
       case 'KeyHandedOff':
         if (event.hintFor !== undefined || isFillKey(this.facts.view, event.key)) return;
@@ -237,7 +237,7 @@ export class RingBeats {
     this.hasAddedRack ||= change.kind !== 'remove' && change.member.rack !== undefined;
     this.waits.clear();
     const gainers = gains.map((gain) => gain.node);
-    const isModulo = this.facts.settings?.placement === 'modulo' && change.kind !== 'replace';
+    const isModulo = this.facts.settings?.placement === 'modulo' && change.kind !== 'replace' && gains.length > 0;
     const moduloShare = isModulo ? ownedShare : undefined;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say({ kind: 'ring-change-begun', node, change, gainers, moduloShare }, [node, subjectOf(change), ...others]);
@@ -272,9 +272,16 @@ export class RingBeats {
     this.say({ kind: 'key-handed-off', node, key: this.facts.keyName(key), to, isClockwise }, [node], 'neutral', key);
   }
 
-  private finish({ change, keys, sources }: Progress): void {
+  private finishIfComplete({ change, keys, sources }: Progress, { changes, extras }: NodeEvent<'RingAdopted'>): void {
+    const done = changes.find((each) => isSameChange(each, change));
+    if (done === undefined) return;
+
     this.progress = undefined;
     this.waits.clear();
+    if (isDroppedJoin(done)) return;
+
+    const subject = subjectOf(change);
+    const lacksData = change.kind !== 'remove' && extras?.unfilled?.includes(subject) === true;
 
     const { settings, isFullyTraced, view } = this.facts;
     const copied = keys.size > MAX_COUNTED_KEYS ? undefined : keys.size;
@@ -284,7 +291,11 @@ export class RingBeats {
 
     const moves = isLargeCluster(view.nodes.size) && change.kind === 'add' ? view.ring.moves : undefined;
     const ranges = moves && { sources: sources.size, share: moves.share };
-    this.say({ kind: 'ring-changed', change, copied, moduloKeys, ranges }, [subjectOf(change)], 'success');
+    this.say(
+      { kind: 'ring-changed', change, copied, moduloKeys, ranges, lacksData },
+      [subject],
+      lacksData ? 'failure' : 'success',
+    );
   }
 
   private say(statement: Statement, nodes: readonly NodeId[], tone: Draft['tone'] = 'neutral', key?: string): void {

@@ -9,6 +9,8 @@ import type { Descriptions } from './shared-text';
 import { countText, percentText } from './units';
 
 export function ringChangeText(change: RingChange): string {
+  if (change.kind !== 'remove' && change.isDropped) return `the cancellation of ${change.member.id}’s join`;
+
   switch (change.kind) {
     case 'add':
       return `the addition of ${change.member.id}`;

@@ -4,6 +4,9 @@
 // change. That is safe only if the change began in the claimant's own term. An earlier claimant may already have
 // completed it, and some nodes may have served requests from the new ring alone.
 //
+// If the dead node is the one that joins, the suspended join is marked as dropped, and the node never becomes an owner.
+// The dropped join and the removal then run like any other changes, so neither completes before a majority knows of it.
+//
 // Otherwise the change completes without the dead node, which is listed as `unfilled`: an owner that never received its
 // ranges. In `cp` mode that counts as a lost disk, so the node serves no reads if it returns.
 import type { NodeId } from '#base/ids.ts';
@@ -12,6 +15,7 @@ import type { Core } from '../core';
 import { toleratedDiskLosses } from '../loss-budget';
 import {
   isChangeValidAfter,
+  isDroppedJoin,
   leavingNodeOf,
   type RingChange,
   type RingConfiguration,
@@ -30,8 +34,8 @@ export const nextRingLacksMajority = (core: Core): boolean =>
   core.nextRing !== undefined && !hasLiveMajority(core, core.nextRing);
 
 /**
- * Returns a queue that removes a dead node first and then retries the ring change in progress. Returns undefined if
- * that is unsafe or would not help. `pending` lists the new owners that have not received their ranges.
+ * Returns a queue that removes a dead node first, and retries the ring change in progress unless it is that node's join.
+ * Returns undefined if that is unsafe or would not help. `pending` lists the new owners that lack their ranges.
  */
 export function queueAfterSuspension(
   core: Core,
@@ -41,6 +45,10 @@ export function queueAfterSuspension(
   const { joint, term } = core.ringState.configuration;
   if (joint === undefined || termOf(joint) !== term) return undefined;
   if (core.ring.nodes.every((node) => isAbandoned(core, node))) return undefined; // no voter could commit a suspension
+
+  const withoutJoin = queueAfterDroppedJoin(core, joint.change, queue);
+  if (withoutJoin !== undefined) return withoutJoin;
+
   for (const change of queue) {
     const node = leavingNodeOf(change);
     if (node === undefined || !isDown(core, node) || !(pending.includes(node) || nextRingLacksMajority(core))) continue;
@@ -50,6 +58,27 @@ export function queueAfterSuspension(
     return reordered;
   }
   return undefined;
+}
+
+// Returns undefined unless `join` adds a dead node whose removal or replacement is queued. The replacement of a member
+// is never dropped, because that member would have to stay although it was told to leave.
+function queueAfterDroppedJoin(
+  core: Core,
+  join: RingChange,
+  queue: readonly RingChange[],
+): readonly RingChange[] | undefined {
+  if (join.kind === 'remove' || isDroppedJoin(join) || !isDown(core, join.member.id)) return undefined;
+  if (join.kind === 'replace' && core.ring.nodes.includes(join.node)) return undefined;
+
+  const removal = queue.find((change) => leavingNodeOf(change) === join.member.id);
+  if (removal === undefined) return undefined;
+
+  const dropped: RingChange = { ...join, isDropped: true };
+  const reordered = [dropped, removal, ...queue.filter((change) => change !== removal)];
+  if (!isValidOrder(core, reordered)) return undefined;
+
+  probe('join-dropped');
+  return reordered;
 }
 
 function isValidOrder({ settings, ringState }: Core, queue: readonly RingChange[]): boolean {

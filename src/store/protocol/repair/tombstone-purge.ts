@@ -29,6 +29,7 @@ import { isSloppy } from '../quorum-kind';
 import { dataKey, decodeSet } from '../records';
 import { mergeIntoReplica } from '../replica/replica';
 import { purgeReplica } from '../replica/replica-store';
+import { droppedNodesAfter, isDroppedJoin } from '../ring/configuration';
 import { rangesOf } from '../ring/ranges';
 import { mustHandOff } from '../transfer/unowned-keys';
 import { sameSets, type VersionSet } from '../versions/version-set';
@@ -81,7 +82,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
   const [first] = homeReplicas;
   const delayUs = first === core.self ? 0 : NON_LEADER_WAIT_PERIODS * usFromMs(core.settings.suspectAfterMs);
   postponePurge(core, key);
-  if (core.ringState.configuration.joint !== undefined || readyFor < delayUs) return;
+  if (isMembershipChanging(core) || readyFor < delayUs) return;
   if (!homeReplicas.includes(core.self) || !participants.every((node) => isHealthy(core, node))) return;
   read(core, [dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
@@ -174,8 +175,15 @@ function purgeLayoutFingerprint({ ring, ringState, settings }: Core, key: string
   return `${changes.length} ${expired} ${rangesOf(ring, settings.n).rangeOf(ring.tokenOf(key)).layout}`;
 }
 
+// A node whose join was dropped may hold a deleted value. It cannot confirm a purge, because it is no member, and purge
+// records are kept for it only once it is removed.
+function isMembershipChanging({ ringState }: Core): boolean {
+  const { joint, queue, changes } = ringState.configuration;
+  return joint !== undefined || queue.some(isDroppedJoin) || droppedNodesAfter(changes).length > 0;
+}
+
 const hasSameRangeLayout = (core: Core, key: string, layout: string): boolean =>
-  core.ringState.configuration.joint === undefined && purgeLayoutFingerprint(core, key) === layout;
+  !isMembershipChanging(core) && purgeLayoutFingerprint(core, key) === layout;
 
 const isHomeReplica = (core: Core, key: string): boolean =>
   core.ring.preference(core.ring.tokenOf(key), core.settings.n).includes(core.self);

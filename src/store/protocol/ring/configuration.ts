@@ -12,11 +12,20 @@ import { dcAssignmentError, dcShortageError } from '../datacenter-rules';
 import type { NodeSettings, Settings } from '../settings';
 import { tokenError } from './chosen-tokens';
 
+interface Join {
+  readonly member: NodeSettings;
+  /**
+   * Set if the node died while it joined, and its removal or replacement follows (blocked-change.ts). The change still
+   * runs, which uses up the node's name, but it leaves the ring as it is.
+   */
+  readonly isDropped?: true | undefined;
+}
+
 export type RingChange =
-  | { readonly kind: 'add'; readonly member: NodeSettings }
+  | ({ readonly kind: 'add' } & Join)
   | { readonly kind: 'remove'; readonly node: NodeId }
   /** The new node inherits a member's ring positions. With equal capacity it takes over exactly the same ranges. */
-  | { readonly kind: 'replace'; readonly node: NodeId; readonly member: NodeSettings };
+  | ({ readonly kind: 'replace'; readonly node: NodeId } & Join);
 
 /** The version of a ring configuration, ordered by term and then by epoch. */
 export interface RingVersion {
@@ -153,6 +162,32 @@ export const joiningNodeOf = (change: RingChange): NodeSettings | undefined =>
 export const leavingNodeOf = (change: RingChange): NodeId | undefined =>
   change.kind === 'add' ? undefined : change.node;
 
+export const isDroppedJoin = (change: RingChange): boolean => change.kind !== 'remove' && change.isDropped === true;
+
+/** Returns the nodes whose joins the changes drop, and that they do not remove or replace yet. */
+export function droppedNodesAfter(changes: readonly RingChange[]): readonly NodeId[] {
+  const dropped = changes.filter(isDroppedJoin).flatMap((change) => joiningNodeOf(change)?.id ?? []);
+  return dropped.filter((node) => !changes.some((change) => leavingNodeOf(change) === node));
+}
+
+/**
+ * Returns the changes that shape the ring. A dropped join cancels out with its node's removal. If the node is replaced
+ * instead, the join takes effect together with the replacement, so that the new node gets its positions.
+ */
+export function effectiveChanges(changes: readonly RingChange[]): readonly RingChange[] {
+  const deferred = new Map<NodeId, readonly RingChange[]>();
+
+  return changes.flatMap((change) => {
+    if (change.kind === 'remove') return deferred.has(change.node) ? [] : change;
+
+    const earlier = change.kind === 'replace' ? (deferred.get(change.node) ?? []) : [];
+    if (!change.isDropped) return [...earlier, change];
+
+    deferred.set(change.member.id, [...earlier, change]);
+    return [];
+  });
+}
+
 /** True if both describe the same change. Comparing node names is enough, because names are never reused. */
 export const sameChange = (a: RingChange, b: RingChange): boolean =>
   a.kind === b.kind && leavingNodeOf(a) === leavingNodeOf(b) && joiningNodeOf(a)?.id === joiningNodeOf(b)?.id;
@@ -160,7 +195,7 @@ export const sameChange = (a: RingChange, b: RingChange): boolean =>
 /** Returns the members after the changes, in join order. A replacement takes the position of the node it replaces. */
 export function membersAfter(nodes: readonly NodeSettings[], changes: readonly RingChange[]): readonly RingMember[] {
   let members: RingMember[] = nodes.map((node) => ({ ...node, tokenSeed: node.id }));
-  for (const change of changes) {
+  for (const change of effectiveChanges(changes)) {
     if (change.kind === 'add') members = [...members, { ...change.member, tokenSeed: change.member.id }];
     else if (change.kind === 'remove') members = members.filter(({ id }) => id !== change.node);
     else
@@ -211,7 +246,8 @@ export function ringChangeError(
   const members = membersAfter(settings.nodes, known);
   const leavingNode = leavingNodeOf(change);
   const joiningNode = joiningNodeOf(change);
-  if (leavingNode !== undefined && !members.some(({ id }) => id === leavingNode)) {
+  const removable = [...members.map(({ id }) => id), ...droppedNodesAfter(known)];
+  if (leavingNode !== undefined && !removable.includes(leavingNode)) {
     return reasonFor('not-removable', leavingNode);
   }
   if (joiningNode !== undefined && usedNodeNames(settings, known).includes(joiningNode.id)) {

@@ -7,7 +7,7 @@ import { groupBy } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { Settings } from '../settings';
 import { chosenPlacement, numberAt, type TokenRange, tokenAt } from './chosen-tokens';
-import { joiningNodeOf, membersAfter, type RingChange, type RingMember } from './configuration';
+import { effectiveChanges, joiningNodeOf, membersAfter, type RingChange, type RingMember } from './configuration';
 import { consistentHashPlacement } from './consistent-hash';
 import { type Datacenters, datacentersOf, homeReplicasFirst } from './datacenters';
 import { equalPartitionsPlacement } from './equal-partitions';
@@ -162,7 +162,7 @@ function placementOf(
     case 'virtual-nodes':
       return virtualNodesPlacement(members, tokensPerNode);
     case 'equal-partitions':
-      return equalPartitionsPlacement(nodes, changes, partitions);
+      return equalPartitionsPlacement(nodes, effectiveChanges(changes), partitions);
     default:
       return assertUnreachable(placement);
   }

@@ -23,7 +23,7 @@ const BEATS_AFTER_JOIN: readonly (Beat['kind'] | undefined)[] = ['ring-changed',
 export function joiningNode({ ring }: ClusterView, ringBeat: Pick<Beat, 'kind'> | undefined): NodeId | undefined {
   const change = ring.change ?? (BEATS_AFTER_JOIN.includes(ringBeat?.kind) ? ring.changes.at(-1) : undefined);
   if (change === undefined) return ring.joining[0];
-  return change.kind === 'remove' ? undefined : change.member.id;
+  return change.kind === 'remove' || change.isDropped ? undefined : change.member.id;
 }
 
 /** `ring` is the newest ring, which lacks `node` until the change begins. */

@@ -181,13 +181,16 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
     isNotItsOwn: !to.includes(node),
   }),
 
-  'ring-changed': ({ change, copied, moduloKeys }, m) => {
+  'ring-changed': ({ change, copied, moduloKeys, lacksData }, m) => {
     const begun = m.events('RingChangeBegun', 0).findLast((event) => isSame(event.change, change));
     const batches = m.received('SendRange').filter(({ at }) => at >= (begun?.at ?? 0));
     const keys = new Set(batches.flatMap(({ message }) => message.records.map(({ key }) => key)));
     const stored = m.events('VersionStored', begun?.at).filter(({ cause }) => cause === 'streamed');
     return {
       isFinished: m.newestRing.configuration.changes.some((done) => isSame(done, change)),
+      hasItsDataOrSaysSo:
+        lacksData ===
+        (change.kind !== 'remove' && (m.newestRing.configuration.unfilled ?? []).includes(change.member.id)),
       thatManyWereSent: (copied ?? 0) <= keys.size,
       thatManyWereStored: copied === undefined || copied === new Set(stored.map(({ key }) => key)).size,
       countsAllKeys:

@@ -75,6 +75,8 @@ function changeBegunText(
 ): string {
   const { node, change, gainers, moduloShare } = begun;
   const subject = subjectOf(change);
+  if (change.kind !== 'remove' && change.isDropped)
+    return `${node} drops the unfinished join of ${subject}, so every key keeps its replicas.`;
   if (moduloShare !== undefined)
     return `${node} announces a ring ${change.kind === 'add' ? 'with' : 'without'} ${subject}. With modulo placement, ${percentText(moduloShare)} of all key hashes change owner.`;
   if (change.kind === 'remove')
@@ -84,16 +86,19 @@ function changeBegunText(
 
 /**
  * `copied` is undefined if there were too many keys to count. `moduloKeys` is the number of all keys, with modulo
- * placement. `ranges` describes a join of a large cluster.
+ * placement. `ranges` describes a join of a large cluster. `lacksData` is set if a dead node's join was completed.
  */
 function ringChangedText(done: {
   change: RingChange;
   copied: number | undefined;
   moduloKeys: number | undefined;
   ranges: { readonly sources: number; readonly share: number } | undefined;
+  lacksData: boolean;
 }): Wording {
-  const { change, copied, moduloKeys, ranges } = done;
+  const { change, copied, moduloKeys, ranges, lacksData } = done;
   const subject = subjectOf(change);
+  if (lacksData) return `${subject} has joined the ring without its data, so that it can be removed or replaced.`;
+
   const result = {
     add: `${copied === 0 ? '' : 'has the keys of its ranges, and '}has joined the ring`,
     remove: 'is no longer in the ring',
