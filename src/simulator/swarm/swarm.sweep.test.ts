@@ -120,6 +120,19 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(7590517)).toEqual([]);
   });
 
+  it('a forwarded put that reaches a coordinator only after a purge is a new write (seed 7600716; rule 28)', () => {
+    const plan = savedPlan('seed 7600716');
+    const outcome = runPlan(plan);
+    const purge = outcome.events.findLast(({ kind }) => kind === 'TombstoneReaped');
+    const late = outcome.events.findLast((event) => event.kind === 'CoordinationStarted' && event.op === 'put');
+    const failedChecks = (events: typeof outcome.events) =>
+      checkOutcome(plan, { ...outcome, events }).findings.map(({ check }) => check);
+
+    expect(late?.at).toBeGreaterThan(purge?.at as number);
+    expect(failedChecks(outcome.events)).toEqual([]);
+    expect(failedChecks(outcome.events.filter((event) => event !== late))).toContain('client-durability');
+  });
+
   it('a node may use a new ring and crash before it reports that (seed 8400136; rule 46)', () => {
     const { events, findings } = runPlan(savedPlan('seed 8400136'));
     const causeWithout = (omitted?: string) =>

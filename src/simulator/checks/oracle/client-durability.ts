@@ -206,11 +206,14 @@ function timestampTest(
   const sources = shown === undefined ? writes.filter(({ op }) => op === 'delete') : sourcesOf(shown);
   // The timestamps of writes before a reload are unknown.
   if (olderThanTrace && sources.length === 0) return () => undefined;
-  // A purge forgets the tombstone's timestamp, so any write that arrives afterwards is stored.
+  // A purge forgets the tombstone's timestamp, so any write that arrives afterwards is stored. That includes a put
+  // that was acknowledged long before, if a slow link delays its first coordinator until then.
+  const lastArrivalAt = ({ request, acknowledgedAt }: Write): number =>
+    Math.max(acknowledgedAt, coordinations.get(request)?.findLast(({ at }) => at <= read.at)?.at ?? 0);
   const forgotten = purgeableDeletes(settings, evidence).filter(
     ({ at }) =>
       settings.tombstoneReap === 'grace-only' ||
-      sources.some(({ acknowledgedAt }) => acknowledgedAt >= graceEndOf(settings, at)),
+      sources.some((source) => lastArrivalAt(source) >= graceEndOf(settings, at)),
   );
   // A retry can give a delete a second tombstone, which outlives the purge of the first.
   const wasPurged = ({ request }: Write, write: Write): boolean =>

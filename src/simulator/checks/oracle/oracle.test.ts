@@ -2,7 +2,7 @@
 // oracle ignores them.
 import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../trace/events/event';
-import { dot, node, sibling } from '../../trace/testing/trace-builder';
+import { dot, node, req, sibling } from '../../trace/testing/trace-builder';
 import { checkLinearizability } from '../guarantees/linearizability';
 import { ClientTrace } from '../testing/client-trace';
 import { violationsIn } from '../testing/run-check';
@@ -90,6 +90,18 @@ describe('client durability under last-write-wins', () => {
   it('lets a write lose to an earlier one only if their coordinators’ clocks can reverse their timestamps', () => {
     expect([olderWins('n1', 25), olderWins('n2', -25)]).toEqual([[], []]);
     expect([olderWins('n1', 5), olderWins('n1', -25), olderWins('n2', 25)]).toEqual([LOST, LOST, LOST]);
+  });
+
+  it('lets a deleted put return only if a coordinator began it again after the grace period (rule 28)', () => {
+    const coordinatedAgainAt = (atMs: number) => {
+      const client = deleted({ conflicts: 'last-write-wins', tombstoneGraceMs: 100 });
+      const put = { request: req(1), op: 'put', key: 'k', token: '0', needed: 1, preference: [], targets: [] } as const;
+      client.trace.at(atMs).by('n2', { kind: 'CoordinationStarted', ...put });
+      return lost(client.request(200, 'get', { shows: [A] }));
+    };
+
+    expect(coordinatedAgainAt(150)).toEqual([]);
+    expect(coordinatedAgainAt(50)).toEqual([expect.stringContaining('delete r2 of k was acknowledged')]);
   });
 
   it('ignores the clock of a node that coordinated neither write', () => {
