@@ -85,7 +85,6 @@ export const PROBES = {
     'a long-lasting suspicion counted a confirmation from a peer that knew only an older heartbeat',
   'change-suspended': 'a ring change was suspended, so that a dead node could be removed first',
   'join-dropped': 'the join of a dead node was dropped, because the node was removed or replaced',
-  'dropped-node-returned': 'a running node learned that its join was dropped before it learned of its removal',
   'new-owner-skipped': 'a ring change completed although one of the new owners was dead',
   'dead-source-skipped': 'a range transfer skipped a source node that is dead and being removed',
   'join-through-other-contacts': 'a joining node got no response from its seed node and tried other members',

@@ -14,7 +14,7 @@ import { eventsOf, membersOf, violationsOf } from '../testing/queries';
 
 async function play(name: string, config: SettingsInput = {}): Promise<ObservableLab> {
   const { script } = parseScript(readFileSync(fixturePath('protocol', `${name}.json`), 'utf8'));
-  const lab = await create({ ...script.config, ...config }, { seed: script.seed });
+  const lab = await create({ ...(script.config as SettingsInput), ...config }, { seed: script.seed ?? 1 });
   await runScript(lab, script);
   return lab;
 }
@@ -99,6 +99,19 @@ describe.each(['virtual-nodes', 'equal-partitions'] as const)('a dead newcomer w
 
     expect(ownersIn(lab)).toEqual(planned.map((owner) => owner.replace('n6', 'n7')));
     expect(wasEverOwner(lab, 'n6')).toBe(false);
+    await expectAllKeys(lab);
+  });
+
+  it('leaves even if it restarts before its replacement has joined', async () => {
+    const lab = await withDeadNewcomer({ placement });
+    await lab.replaceNode('n6');
+    await killWhileJoining(lab, 'n7');
+    await lab.start('n6');
+    await lab.runFor(5000);
+    await lab.start('n7');
+    await lab.runFor(20_000);
+
+    expect(lab.view('ring').left).toEqual(['n6']);
     await expectAllKeys(lab);
   });
 

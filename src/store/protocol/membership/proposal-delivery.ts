@@ -8,10 +8,8 @@ import { isDiskFull } from '../full-disk';
 import {
   includesChange,
   isChangeComplete,
-  isDroppedJoin,
   isInitialRing,
   joiningNodeOf,
-  knownChanges,
   leavingNodeOf,
   type RingChange,
   sameChange,
@@ -77,20 +75,6 @@ export function requestRingIfOutdated(core: Core): void {
   if (ringState.outdatedMs < fallbackAfterMs(core)) return;
   probe('all-known-members-leaving');
   for (const node of core.random.sample(finalMembers, CONTACTS_PER_ROUND)) send(core, node, { kind: 'AskRing' });
-}
-
-/**
- * Asks for the current ring if this node's join was dropped, and its removal is not complete yet. The members have
- * stopped sending it new rings, so it would never learn when to leave.
- */
-export function requestRingIfDropped(core: Core): void {
-  const { self, ring, ringState, random } = core;
-  const { configuration } = ringState;
-  const isDropped = knownChanges(configuration).some((one) => isDroppedJoin(one) && joiningNodeOf(one)?.id === self);
-  if (!isDropped || configuration.changes.some((change) => leavingNodeOf(change) === self)) return;
-
-  probe('dropped-node-returned');
-  for (const node of random.sample(ring.nodes, CONTACTS_PER_ROUND)) send(core, node, { kind: 'AskRing' });
 }
 
 /** Stores the latest list of unfinished ring changes that the user has requested. */

@@ -35,13 +35,7 @@ import {
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
 import { hasNotAcknowledgedRing, isMember, isRingCommitted, otherMembers } from './current-ring';
 import { isFencedOff } from './health';
-import {
-  mayNeedToReproposeChange,
-  requestRingIfDropped,
-  requestRingIfOutdated,
-  sendProposals,
-  tickRingRequests,
-} from './proposal-delivery';
+import { mayNeedToReproposeChange, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
 import { adoptRingIfNewer, onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
 import { MAX_PROPOSALS, pendingProposals } from './ring-state';
@@ -142,7 +136,6 @@ export function tickRing(core: Core): void {
   if (adoptRecoveredRing(core)) return; // its peers have had no time to acknowledge it
   requestRingFromContact(core);
   requestRingIfOutdated(core);
-  requestRingIfDropped(core);
   tickRingRequests(core);
   sendProposals(core);
   tickElection(core);
