@@ -48,8 +48,15 @@ export function generatePlan(seed: number, options: PlanOptions): Plan {
   const { scenario } = options;
   if (scenario === undefined)
     return withOperations(withSteadyFaults(randomPlan(seed, options), options), MAX_OPERATIONS);
-  const name = scenario === 'all' ? (SCENARIO_NAMES[seed % SCENARIO_NAMES.length] as ScenarioName) : scenario;
-  return scenarioPlan(seed, name, options);
+  return scenarioPlan(seed, scenario === 'all' ? scenarioOfSeed(seed) : scenario, options);
+}
+
+/** Draws `dead-newcomer` from a separate stream, so that it does not shift the other seeds' scenarios. */
+function scenarioOfSeed(seed: number): ScenarioName {
+  if (randomStream(seed, 'swarm newcomers').chance(1 / SCENARIO_NAMES.length)) return 'dead-newcomer';
+
+  const others = SCENARIO_NAMES.filter((name) => name !== 'dead-newcomer');
+  return others[seed % others.length] as ScenarioName;
 }
 
 function withSteadyFaults(plan: Plan, { quorums = false }: PlanOptions): Plan {

@@ -13,6 +13,7 @@ import { datacentersOf } from '#store/protocol/ring/datacenters.ts';
 import type { Settings } from '#store/protocol/settings.ts';
 import { type Command, ringChangeForAddedNode } from '../cluster/conductor/commands/command';
 import { LAB, type LabEvent } from '../cluster/wire/lab-event';
+import { type Finding, newFinding } from './finding';
 
 type Adopted = Extract<LabEvent, { readonly kind: 'RingAdopted' }>;
 
@@ -24,9 +25,14 @@ export class RingMonitor {
   /** The ring changes requested by commands that passed validation. */
   readonly #accepted: RingChange[] = [];
   #newest: Adopted | undefined;
+  /** The term in which the latest ring change began, if the trace shows it. */
+  #begunInTerm: number | undefined;
   hadElection = false;
 
-  constructor(settings: Settings) {
+  constructor(
+    settings: Settings,
+    private readonly report: (finding: Finding) => void,
+  ) {
     this.#settings = settings;
     this.datacenters = new Map(datacentersOf(settings.nodes));
     this.#hosts = new Set(settings.nodes.map(({ id }) => id));
@@ -50,8 +56,25 @@ export class RingMonitor {
     if (event.kind === 'NodeAdded') this.#hosts.add(event.subject);
     else if (event.kind === 'NodeLeft') this.#hosts.delete(event.subject);
     else if (event.kind === 'RingAdopted' && (this.#newest === undefined || isNewerRing(event, this.#newest))) {
+      this.#checkDeadJoinIsDropped(event);
+      if (this.#newest?.change === undefined)
+        this.#begunInTerm = event.term === (this.#newest?.term ?? 0) ? event.term : undefined;
       this.#newest = event;
     }
+  }
+
+  // A dead node may join without its data only if the claimant inherited the join, or another change must run first.
+  #checkDeadJoinIsDropped({ term, changes, queue, extras, at }: Adopted): void {
+    const join = this.#newest?.change;
+    if (join?.kind !== 'add' || term !== this.#begunInTerm || !changes.some((done) => sameChange(done, join))) return;
+
+    const { id } = join.member;
+    const isRemovedNext = queue[0] !== undefined && leavingNodeOf(queue[0]) === id;
+    const hasVoters = this.members.some((node) => !extras?.abandoned?.includes(node));
+    if (isRemovedNext && hasVoters && extras?.unfilled?.includes(id))
+      this.report(
+        newFinding('dead-join-dropped', at, `${id} joined without its data, although its join could be dropped`),
+      );
   }
 
   /** All nodes that have not left permanently, in the order they were added. */

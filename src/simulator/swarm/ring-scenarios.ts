@@ -1,9 +1,10 @@
-// Scenarios that threaten the agreement on the ring: recovery without a majority, and a claimant that forgets an epoch.
+// Scenarios that threaten the agreement on the ring: recovery without a majority, a claimant that forgets an epoch,
+// and a join that is dropped.
 import { type NodeId, nodeId, usFromMs } from '#base/ids.ts';
 import { logUniform } from '#base/random.ts';
-import { twoWayLinks } from './generate-faults';
+import { killAndStart, twoWayLinks } from './generate-faults';
 import type { PlanStep } from './plan';
-import { joinSteps, type Scenario, stepAt } from './scenario-script';
+import { joinSteps, type Scenario, stepAt, tolerantClusterSettings } from './scenario-script';
 
 /** The second removal of a dead node abandons it. */
 const abandonSteps = (time: number, nodes: readonly NodeId[]): PlanStep[] =>
@@ -107,5 +108,50 @@ export const rivalClaimants: Scenario = {
       time = healed + logUniform(random, 1, suspectUs);
     }
     return { steps, mayLose, isQuiet: random.chance(0.7) };
+  },
+};
+
+/**
+ * A node dies while it joins, and is removed or replaced. Its replacement may die too. While the join is being dropped,
+ * the dead node may return, and the claimant may crash or be cut off.
+ */
+export const deadNewcomer: Scenario = {
+  configure: (random, settings) =>
+    random.chance(0.2) ? { nodes: random.integer(3, 4), n: 3, r: 2, w: 2 } : tolerantClusterSettings(random, settings),
+  script({ random, settings, nodes, start, suspectUs }) {
+    const roundTripUs = usFromMs(2 * settings.link.latency.maxMs + 4 * settings.disk.maxMs);
+    const newcomers = (random.chance(0.2) ? ['j1', 'j2'] : ['j1']).map(nodeId);
+    const isReplaced = random.chance(0.4);
+    const steps = joinSteps(start, 'j1', nodes);
+    // If two nodes join without their data, `cp` waits until the second returns or both are abandoned.
+    const staysDown = random.chance(0.4) ? newcomers : [];
+
+    let removed = start;
+    const timeDuringDrop = (): number => removed + random.integer(0, 5 * roundTripUs);
+    for (const [i, node] of newcomers.entries()) {
+      const died = removed + random.integer(1, roundTripUs);
+      removed = died + (random.chance(0.7) ? 3 * suspectUs : logUniform(random, 1, 3 * suspectUs));
+      steps.push(stepAt(died, { kind: 'Kill', node }));
+
+      if (isReplaced || i + 1 < newcomers.length) steps.push(...joinSteps(removed, `j${i + 2}`, nodes, node));
+      else steps.push(stepAt(removed, { kind: 'RemoveNode', node }));
+
+      if (!staysDown.includes(node)) steps.push(stepAt(timeDuringDrop(), { kind: 'Start', node }));
+    }
+
+    const claimant = settings.nodes[0]?.id as NodeId;
+    const others = nodes.filter((node) => node !== claimant);
+    const failed = timeDuringDrop();
+    const recovered = failed + random.integer(suspectUs, 6 * suspectUs);
+    if (random.chance(0.3)) {
+      steps.push(...killAndStart(claimant, failed, recovered));
+    } else if (random.chance(0.4)) {
+      const links = twoWayLinks([claimant, ...newcomers], others);
+      steps.push(stepAt(failed, { kind: 'Cut', links }), stepAt(recovered, { kind: 'Heal', links }));
+    }
+
+    if (nodes.length > 4 && random.chance(0.25))
+      steps.push(stepAt(random.integer(start, removed), { kind: 'RemoveNode', node: others[0] as NodeId }));
+    return { steps, staysDown, isQuiet: random.chance(0.5) };
   },
 };

@@ -119,7 +119,7 @@ class PlanRun implements PlanOutcome {
     this.#plan = plan;
     this.#observer = observer;
     this.settings = settingsFrom(plan.config);
-    this.#ring = new RingMonitor(this.settings);
+    this.#ring = new RingMonitor(this.settings, (finding) => this.findings.push(finding));
     const executor = new InProcessExecutor({
       boot: (spec) => observer?.boot(spec) ?? prepareBoot({ ...spec, limits: plan.limits }),
       diskOf: (node) => this.#diskOf(node),

@@ -5,7 +5,7 @@ import { logUniform, pick } from '#base/random.ts';
 import { toleratedDiskLosses } from '#store/protocol/loss-budget.ts';
 import { twoWayLinks } from './generate-faults';
 import { missedDelete, unfinishedWrites } from './register-scenarios';
-import { lastSurvivor, rivalClaimants, splitRecovery, truncatedClaimant } from './ring-scenarios';
+import { deadNewcomer, lastSurvivor, rivalClaimants, splitRecovery, truncatedClaimant } from './ring-scenarios';
 import { joinSteps, requestStep, type Scenario, stepAt, tolerantClusterSettings } from './scenario-script';
 import { smallSide } from './small-side-scenario';
 
@@ -254,6 +254,7 @@ export const SCENARIOS = {
   'missed-delete': missedDelete,
   'unfinished-writes': unfinishedWrites,
   'small-side': smallSide,
+  'dead-newcomer': deadNewcomer,
 };
 
 export type ScenarioName = keyof typeof SCENARIOS;

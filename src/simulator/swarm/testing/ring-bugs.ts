@@ -93,4 +93,12 @@ export const RING_BUGS: readonly Mutation[] = [
     to: '{ ...knownRingOf(initialConfiguration(this.#settings)), term, epoch: epoch + 1, claimant, ...abandoned }',
     scenario: 'split-recovery',
   },
+  {
+    ...SHORT,
+    name: 'completes the join of a dead node before it removes it (rule 33)',
+    file: 'store/protocol/membership/blocked-change.ts',
+    from: 'queueAfterDroppedJoin(core, joint.change, queue)',
+    to: 'undefined',
+    scenario: 'dead-newcomer',
+  },
 ];
