@@ -37,7 +37,7 @@ export function BandLabels({
   const hasSiblings = useShows('context');
   const { scale: textScale } = useTheme();
 
-  return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
+  return bands.map(({ period, label, shortLabels, kind, from, to }, i) => {
     const left = Math.round(x(from));
     const width = (i === bands.length - 1 ? right : x(to)) - left;
     if (width < MIN_LABEL_PX) return null;
@@ -56,7 +56,7 @@ export function BandLabels({
     const description = `${spokenLabel(label)}: ${counts.join(', ') || 'no requests'}`;
     // A text is whole or absent. A count may take two lines where one is free.
     const fits = (text: string) => estimateWidth(text, FONT_PX * textScale * zoom) <= width - PADDING_PX;
-    const name = [label, shortLabel, ...shortLabel.split(', ', 1)].find(fits);
+    const name = [label, ...shortLabels].find(fits);
     const shownCounts = counts.filter((text) => (counts.length < countRows ? text.split(' ') : [text]).every(fits));
     return (
       <button

@@ -119,10 +119,10 @@ function drawFaultNames(context: Context, { bands, x, right, latency }: PlotScen
   const named = bands.filter(({ kind }) => kind !== 'healthy');
   context.textAlign = 'left';
 
-  for (const [i, { kind, label, shortLabel, from }] of named.entries()) {
+  for (const [i, { kind, label, shortLabels, from }] of named.entries()) {
     const next = named[i + 1];
     const room = (next === undefined ? right : x(next.from)) - x(from) - 6;
-    const text = [label, shortLabel].find((each) => context.measureText(each).width <= room);
+    const text = [label, ...shortLabels].find((each) => context.measureText(each).width <= room);
     context.fillStyle = kind === 'fault' ? theme.bad : theme.accent;
     if (text !== undefined) context.fillText(text, x(from) + 4, latency.top + 0.8 * FONT_PX * theme.scale);
   }

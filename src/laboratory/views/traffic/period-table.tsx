@@ -1,5 +1,5 @@
 // The plot's figures as a table, for screen readers.
-import { latencyText } from '#simulator/trace/story/statements/traffic-text.ts';
+import { quantileText } from '#simulator/trace/story/statements/traffic-text.ts';
 import { labTimeText } from '#simulator/trace/text/units.ts';
 import { spokenLabel } from './band-labels';
 import type { Band, PlotData } from './plot-scene';
@@ -72,8 +72,8 @@ function cellsOf({ period }: Band): readonly (string | number | undefined)[] {
     share(stale, reads),
     siblings,
     share(lost, writes),
-    latencyText(period, 0.5),
-    latencyText(period, 0.99),
+    quantileText(period, 0.5),
+    quantileText(period, 0.99),
     period.peakBacklog.hints,
     period.peakBacklog.differing,
   ];

@@ -6,8 +6,8 @@ import {
   bottleneckText,
   breakdownText,
   describeCounts,
-  latencyText,
   mainFact,
+  quantileText,
   slowdownText,
   type TrafficFacts,
 } from '#simulator/trace/story/statements/traffic-text.ts';
@@ -84,7 +84,7 @@ function describeRun({ traffic }: TrafficFacts, last: TrafficPeriod, hasSiblings
 /** Returns what the headline leaves out. */
 function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
   const { unchecked } = period.counts;
-  const median = latencyText(period, 0.5);
+  const median = quantileText(period, 0.5);
 
   const sentences = [
     unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,

@@ -21,8 +21,8 @@ export type TrafficFacts = Pick<ClusterView, 'traffic' | 'loads'>;
 export interface PeriodName {
   /** For a band or a row: `n3 down`. */
   readonly label: string;
-  /** For a narrow band. */
-  readonly shortLabel: string;
+  /** For a narrow band, the longest first: `4 nodes down`, `4 down`. */
+  readonly shortLabels: readonly string[];
   /** Opens a sentence: `With n3 down`. */
   readonly opening: string;
   readonly kind: 'fault' | 'ring' | 'healthy';
@@ -44,6 +44,7 @@ const MAX_NAMED_SIDE = 4;
 const MAX_BOTTLENECKS = 4;
 /** A period's latency is worth a mention if its p99 is this many times that of a healthy period. */
 const NOTABLE_SLOWDOWN = 2;
+const MIN_QUANTILE_SAMPLES = 5;
 
 const listNodes = (nodes: readonly NodeId[]): string =>
   nodesText(nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
@@ -66,19 +67,20 @@ export function periodName({ period, before }: PeriodInContext): PeriodName {
   const { conditions, wiped } = period;
   const damaged = period.damaged.filter((node) => !wiped.includes(node));
   const { sides, joining, leaving } = conditions;
-  const states = [
-    ...(wiped.length > 0 ? [`${listNodes(wiped)} wiped`] : []),
-    ...(damaged.length > 0 ? [`${listNodes(damaged)} on a damaged disk`] : []),
+  const wordings = [
+    ...nodeStates(wiped, 'wiped'),
+    ...nodeStates(damaged, 'on a damaged disk'),
     ...faultStates(conditions),
-    ...(joining.length > 0 ? [`${listNodes(joining)} joining`] : []),
-    ...(leaving.length > 0 ? [`${listNodes(leaving)} leaving`] : []),
+    ...nodeStates(joining, 'joining'),
+    ...nodeStates(leaving, 'leaving'),
   ];
+  const states = wordings.map(([full]) => full);
 
   if (conditions.cutOffDcs !== undefined) {
     const label = `${joinWithAnd(conditions.cutOffDcs)} cut off`;
     return {
       label: [label, ...states].join(', '),
-      shortLabel: label,
+      shortLabels: [label],
       opening: `With ${joinWithAnd([label, ...states])}`,
       kind: 'fault',
     };
@@ -89,31 +91,43 @@ export function periodName({ period, before }: PeriodInContext): PeriodName {
     const others = states.length > 0 ? `, with ${joinWithAnd(states)}` : '';
     return {
       label: [`partition ${named.join(' | ')}`, ...states].join(', '),
-      shortLabel: 'partition',
+      shortLabels: ['partition'],
       opening: `During the partition${others}`,
       kind: 'fault',
     };
   }
   if (states.length === 0) {
     const { label, opening, shortLabel = label } = nameHealthyPeriod(period, before);
-    return { label, shortLabel, opening, kind: 'healthy' };
+    return { label, shortLabels: [shortLabel], opening, kind: 'healthy' };
   }
 
   const kind = hasFault(conditions) || wiped.length + damaged.length > 0 ? 'fault' : 'ring';
   // A wipe's period goes on after the node has been rebuilt.
   const isOnlyWipe = wiped.length > 0 && states.length === 1;
   const opening = isOnlyWipe ? `After ${listNodes(wiped)} ${were(wiped.length)} wiped` : `With ${joinWithAnd(states)}`;
-  return { label: states.join(', '), shortLabel: states.join(', '), opening, kind };
+  return { label: states.join(', '), shortLabels: wordings[0] ?? [], opening, kind };
 }
 
-function faultStates(conditions: Conditions): readonly string[] {
+/** One state of the cluster in full, and then in shorter forms. */
+type StateWordings = readonly [string, ...string[]];
+
+/** The shorter forms count the nodes, because a part of their list would name too few. */
+function nodeStates(nodes: readonly NodeId[], state: string): readonly StateWordings[] {
+  if (nodes.length === 0) return [];
+
+  const counted = nodes.length > 1 ? [`${nodes.length} nodes ${state}`, `${nodes.length} ${state}`] : [];
+  return [[`${listNodes(nodes)} ${state}`, ...counted]];
+}
+
+function faultStates(conditions: Conditions): readonly StateWordings[] {
   const { faults, cutLinks, isOneLinkCut, changedLinks, sides, downDcs } = conditions;
-  const states = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
+  const states = [...new Set(faults.map(({ kind }) => kind))].flatMap((kind): readonly StateWordings[] => {
     const nodes = faults.flatMap((fault) => (fault.kind === kind ? fault.node : []));
-    return `${downDcs === undefined ? listNodes(nodes) : joinWithAnd(downDcs)} ${FAULT_STATES[kind]}`;
+    const state = FAULT_STATES[kind];
+    return downDcs === undefined ? nodeStates(nodes, state) : [[`${joinWithAnd(downDcs)} ${state}`]];
   });
-  if (cutLinks > 0 && sides.length === 0) states.push(isOneLinkCut && cutLinks <= 2 ? 'a link cut' : 'links cut');
-  if (changedLinks > 0) states.push('link latency or loss changed');
+  if (cutLinks > 0 && sides.length === 0) states.push([isOneLinkCut && cutLinks <= 2 ? 'a link cut' : 'links cut']);
+  if (changedLinks > 0) states.push(['link latency or loss changed']);
   return states;
 }
 
@@ -188,7 +202,8 @@ function countClauses(counts: TrafficCounts, worse: readonly string[] = []): str
 
 function successClause(requests: number): string {
   if (requests === 0) return 'no request was answered';
-  return requests === 1 ? 'the one request succeeded' : `all ${requests} requests succeeded`;
+  if (requests === 1) return 'the one request succeeded';
+  return `${requests === 2 ? 'both' : `all ${requests}`} requests succeeded`;
 }
 
 export interface SideCounts {
@@ -210,9 +225,9 @@ export function sidesText(sides: readonly SideCounts[]): string | undefined {
   return sentences.join(' ') || undefined;
 }
 
-/** `In asia, 65 of 65 requests failed.` The median latency follows if any succeeded. */
+/** `In asia, 65 of 65 requests failed.` The median latency follows if enough succeeded. */
 export function datacenterText(dc: string, totals: TrafficTotals): string {
-  const median = latencyText(totals, 0.5);
+  const median = quantileText(totals, 0.5);
   const clauses = joinWithAnd(countClauses({ ...totals.counts, siblings: 0, backward: 0 }));
   return `In ${dc}, ${clauses}${median === undefined ? '' : ` (median ${median})`}.`;
 }
@@ -238,12 +253,18 @@ export function latencyText({ latencies }: TrafficTotals, fraction: number): str
   return us === undefined ? undefined : roundedText(us);
 }
 
+/** As `latencyText`, but undefined if so few requests succeeded that a quantile would mislead. */
+export function quantileText(totals: TrafficTotals, fraction: number): string | undefined {
+  const samples = totals.latencies.reduce((sum, [, count]) => sum + count, 0);
+  return samples < MIN_QUANTILE_SAMPLES ? undefined : latencyText(totals, fraction);
+}
+
 const roundedText = (us: number): string => timeSpanText(us < 10_000 ? us : Math.round(us / 1000) * 1000);
 
 /** Words a period's latency if requests had waited for it, or if a fault made it much higher than before. */
 export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): string | undefined {
   const { from, delayed, conditions, latencies } = period;
-  const p99 = latencyText(period, 0.99);
+  const p99 = quantileText(period, 0.99);
   const slowest = `The p99 latency of successful requests was ${p99}`;
   if (delayed > 0)
     return `${delayed} of these requests had been waiting since an earlier period.${p99 ? ` ${slowest}.` : ''}`;
@@ -252,7 +273,7 @@ export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): 
     (each) =>
       each.from < from && each.conditions.load !== undefined && !hasFault(each.conditions) && each.latencies.length > 0,
   );
-  if (healthy === undefined || !hasFault(conditions)) return undefined;
+  if (healthy === undefined || p99 === undefined || !hasFault(conditions)) return undefined;
 
   const [us = 0, healthyUs = 0] = [latencies, healthy.latencies].map((each) => quantileUs(each, 0.99));
   return us < NOTABLE_SLOWDOWN * healthyUs
