@@ -36,6 +36,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
     /takes time/,
     /R=3/,
   ]);
+  await expect(answer(page).getByRole('button', { name: 'Try in Compare' })).toBeHidden();
   const quorums = answer(page).getByRole('table', { name: 'Quorums' });
   await expect(quorums).toBeInViewport({ ratio: 1 });
   await expect(quorums.getByRole('row', { name: 'Acknowledged the write (W=2) no yes yes' })).toBeVisible();

@@ -84,6 +84,22 @@ it.each<[string, DiagnosisKind]>([
   expect(utterances.flatMap(({ statement, moment }) => falseClaimsOf(statement, moment))).toEqual([]);
 });
 
+it.each([
+  ['one-way', '"kind":"one-way-cut"', '"kind":"partition"', 'namesTheDirection'],
+  ['removed-node-answers', '"kind":"former-member"', '"kind":"small-quorums","r":1,"w":3', 'namesAFormerMember'],
+  ['recreated-key', '"isSafe":false', '"isSafe":true', 'adviceDestroysNothing'],
+  ['joiner-and-replica-down', '"replicas":["n1"', '"replicas":["n3"', 'diagnosis new-owner-down'],
+])('in %s, the referee accepts %s and rejects %s', async (name, right, wrong, claim) => {
+  const answers = (await hear(fixture(name))).utterances.filter(({ statement }) => statement.kind === 'why');
+  const claimsWith = (text: string) =>
+    answers.flatMap(({ statement, moment }) =>
+      falseClaimsOf(JSON.parse(JSON.stringify(statement).replace(right, text)), moment),
+    );
+
+  expect(claimsWith(right)).toEqual([]);
+  expect(claimsWith(wrong)).toContain(claim);
+});
+
 it('the Story says that a value stays under plain clocks, and the referee rejects that it is replaced', async () => {
   const { utterances } = await hear(fixture('plain-clocks'));
   const { statement, moment, word } =
@@ -117,7 +133,11 @@ it('the referee rejects every kind of diagnosis for a healthy read', async () =>
   const wrong: { [Kind in DiagnosisKind]: Omit<Diagnosis<Kind>, 'kind'> } = {
     'entry-down': { nodes, others: [] },
     'replicas-down': { nodes },
-    'new-owner-down': { nodes },
+    'new-owner-down': { nodes, replicas: [] },
+    'coordinator-paused': { nodes },
+    'one-way-cut': { nodes, sender: nodeId('n2'), direction: 'out', seesSenderUp: true },
+    'former-member': { nodes },
+    'stale-context': { write, read },
     'coordinator-lost': { nodes },
     partition: { nodes },
     'disk-full': { nodes },

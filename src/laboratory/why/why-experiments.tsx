@@ -38,6 +38,7 @@ const jobFor = (question: Question): Job<Findings> => ({
 /** The version graph explains these. */
 const ABOUT_VERSIONS: readonly (DiagnosisKind | undefined)[] = [
   'no-context',
+  'stale-context',
   'concurrent-writes',
   'wrong-clock',
   'plain-clocks',
@@ -136,7 +137,7 @@ export function WhyExperiments({ answer, until, text, children }: WhyExperiments
         <p className="text-ink-2">{findings?.notes.join(' ')}</p>
       )}
       <div className="flex flex-wrap items-start gap-x-[2em] gap-y-[0.4em] *:open:w-full">
-        {hasButtons && (
+        {hasButtons && findings?.design && (
           <Button size="small" data-controls="" onClick={() => void compare()}>
             Try in Compare
           </Button>

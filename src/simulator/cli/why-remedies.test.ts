@@ -42,7 +42,7 @@ test.for<Case>([
   ['siblings-by-loss', 'r3', /write back with/],
   ['empty-read', 'r2', /All replicas were down.*Restart/],
   ['negative-price', 'r4', /Keep siblings/],
-  ['partition', 'r1', /A partition.*majority’s side/],
+  ['partition', 'r1', /A partition.*side with most of this key’s replicas/],
   ['finished-join', 'r2', /^(?!.*exposed by).*overlap\. \(docs/],
   ['clock-offset', 'r1', /Or: .*W=2/],
   ['discarded-and-resurrected', 'r14', /“v6” was discarded. Cause: (?!.*purged).*Keep siblings/],

@@ -4,9 +4,9 @@ import type { Command } from '../../cluster/conductor/commands/command';
 import { agree, nodesText } from '../../trace/story/statements/wording';
 import { timeSpanText } from '../../trace/text/units';
 import type { Write } from '../../trace/why/answer';
-import { type Diagnosis, nodesBehind } from '../../trace/why/diagnosis';
+import { type Diagnosis, nodesBehind, nodesStopped } from '../../trace/why/diagnosis';
 import { needText } from '../../trace/why/diagnosis-text';
-import { badlyLinkedNode } from '../../trace/why/obstacles';
+import { badlyLinkedNode, obstacleOf } from '../../trace/why/obstacles';
 import {
   type Action,
   isRequest,
@@ -62,8 +62,8 @@ function unblock(q: Question, advice: string, action: Action, goal: Goal, price:
   ];
 }
 
-export function mergeSiblings({ answer: { request } }: Question): Remedy {
-  const isDelete = request?.op === 'delete' || Boolean(request?.undeleted.length);
+export function mergeSiblings({ repeat }: Question): Remedy {
+  const isDelete = repeat?.isSafe;
   const advice = `read the siblings, ${isDelete ? 'and delete again or' : 'merge them, and'} write back with the read’s context`;
   return [{ advice, price: 'the application must decide what to keep', canResolve: true }];
 }
@@ -159,18 +159,23 @@ export function repeatWrite(
 }
 
 export function retryWrite(q: Question, { request, coordinator }: Write): Remedy {
+  if (q.repeat?.isSafe === false) return [];
+
   const where = q.stopped.includes(coordinator) ? ' through a live node' : '';
   return repeatWrite(q, request, `retry the write${where} until it succeeds`, RETRY_PRICE);
 }
 
 /** A clock that has been corrected leaves its timestamps behind. */
 export function correctClock({ winner, loser, node, ms }: Diagnosis<'wrong-clock'>, q: Question): Remedy {
+  const mayRepeat = q.repeat?.isSafe;
   if (!(ms > 0 ? winner : loser).stamp?.isCorrected) {
     const advice = `correct ${node}’s clock, and keep all clocks in step`;
     const followUp = 'Also repeat the discarded write, once the clocks have passed the winner’s timestamp.';
-    return adding({ followUp }, act(advice, leaveOut('SetClock'), hasCorrectClocks, 'clocks need NTP and monitoring'));
+    const correction = act(advice, leaveOut('SetClock'), hasCorrectClocks, 'clocks need NTP and monitoring');
+    return adding(mayRepeat ? { followUp } : {}, correction);
   }
 
+  if (!mayRepeat) return [];
   if (1000 * (winner.stamp?.ms ?? 0) < q.answer.at)
     return repeatWrite(q, loser.request, 'repeat the discarded write', 'the client must still have the value');
   return [
@@ -196,6 +201,12 @@ function through(q: Question, node: NodeId | undefined, place: string, price: st
 export const otherNode = (q: Question): Remedy =>
   through(q, q.otherEntry?.node, 'another node', 'clients need several addresses, or a load balancer');
 
+/** Applies if the client's entry node is one of the former members. */
+export function currentMember({ nodes }: Diagnosis<'former-member'>, q: Question): Remedy {
+  const isEntry = nodes.some((node) => node === q.answer.request?.via);
+  return isEntry ? through(q, q.otherEntry?.node, 'a current member', 'clients must learn of each removal') : [];
+}
+
 export const avoidBadLinks = (q: Question): Remedy => (badlyLinkedNode(q.answer) ? otherNode(q) : []);
 
 /** The note is shown only if this comes first, and so only if another entry node did not help. */
@@ -208,29 +219,33 @@ export function otherSide(q: Question): Remedy {
   if (q.otherSide === undefined) return otherNode(q);
 
   const { node, reachesMajority } = q.otherSide;
-  const side = reachesMajority && q.run.settings.n >= USUAL_N ? 'majority’s' : 'other';
-  return through(q, node, `the ${side} side`, 'clients that cannot reach that side must wait');
+  const hasMost = reachesMajority && q.run.settings.n >= USUAL_N;
+  const side = hasMost ? 'the side with most of this key’s replicas' : 'the other side';
+  return through(q, node, side, 'clients that cannot reach that side must wait');
 }
 
 const stayingNodes = ({ leaving }: Question, nodes: readonly NodeId[]): readonly NodeId[] =>
   nodes.filter((node) => !leaving.some((each) => each.node === node));
 
+export const stallFollowUp = (paused: readonly NodeId[]): string =>
+  `Also find out why ${namedNodes(paused)} stalled, as in a long garbage collection.`;
+
 /** Nobody can resume a node that has stalled, so the client has to wait. */
 function outwaitPause(q: Question, paused: readonly NodeId[]): Remedy {
   const steps = [...paused.map((node): Command => ({ kind: 'ResumeNode', node })), gossipMs(q)];
   const pauses = agree(paused, 'pause is', 'pauses are');
-  const followUp = `Also find out why ${namedNodes(paused)} stalled, as in a long garbage collection.`;
+  const followUp = stallFollowUp(paused);
   const advice = `retry when the ${pauses} over`;
   return adding({ followUp }, unblock(q, advice, retryAfter(q.request, steps), areRunning(paused), retryPrice(q)));
 }
 
 /** Brings the stopped nodes back before the request and, with `heals`, the cut links. A leaving node is the last resort. */
 function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
-  const entry = q.diagnosis?.kind === 'entry-down' ? q.diagnosis.nodes : [];
-  const paused = nodesBehind(q.answer, 'paused');
-  const down = [...new Set([...entry, ...nodesBehind(q.answer, 'down')])]
-    .filter((node) => !paused.includes(node))
-    .sort();
+  const { diagnosis, answer } = q;
+  const named = diagnosis?.kind === 'entry-down' || diagnosis?.kind === 'replicas-down' ? diagnosis.nodes : [];
+  const stopped = [...new Set([...named, ...nodesBehind(answer, 'down', 'paused')])].sort();
+  const paused = nodesStopped(answer, 'paused').filter((node) => stopped.includes(node));
+  const down = stopped.filter((node) => !paused.includes(node));
   if (down.length === 0 && paused.length > 0 && !heals) return outwaitPause(q, paused);
 
   const [leaver] = q.leaving.filter(({ node }) => down.includes(node));
@@ -317,6 +332,19 @@ function recover(q: Question, { down, paused, heals }: Recovery, purpose: string
     ...unblock(q, advice + purpose, after(gossipMs(q)), goal, price),
     ...act(`${advice}, and wait for repair`, after(repairMs(q)), allOf(goal, areRepaired(lagging)), price),
   ];
+}
+
+/** Applies if several of the new replicas are down, and their quorum lacks only one. */
+export function restartAnyOne({ nodes, replicas }: Diagnosis<'new-owner-down'>, q: Question): Remedy {
+  const [first] = nodes;
+  const hindered = q.answer.rows.filter((row) => replicas.includes(row.node) && obstacleOf(row, q.answer));
+  const lacksOne = replicas.length - hindered.length + 1 === q.answer.request?.quorum?.needed;
+  const areDown = nodes.every((node) => nodesBehind(q.answer, 'down').includes(node));
+  if (first === undefined || nodes.length < 2 || !lacksOne || !areDown) return [];
+
+  const action = precede(q.request, [{ kind: 'Start', node: first }, gossipMs(q)]);
+  const restartFirst = unblock(q, `restart ${nodes.join(' or ')}`, action, areRunning([first]), UNTIL_THEN);
+  return adding({ note: `One is enough for the quorum. The replay restarts ${first}.` }, restartFirst);
 }
 
 export const heal = (q: Question): Remedy => (q.hasCuts ? bringBack(q, true) : []);

@@ -53,7 +53,7 @@ export const COMMAND_KINDS: { readonly [Of in Command as Of['kind']]: CommandKin
     fault: ({ node, latency }, { disk }) => (latency.maxMs > disk.maxMs ? `slow disk on ${node}` : undefined),
   },
   Message: { ...PLAIN, fault: ({ fate }) => (fate === 'drop' ? 'dropped message' : 'manual action on a message') },
-  Cut: { ...PLAIN, fault: ({ links }) => (links.length > 2 ? 'partition' : links[0] && `cut ${between(links)}`) },
+  Cut: { ...PLAIN, fault: ({ links }) => cutName(links) },
   SetLink: {
     ...PLAIN,
     plural: 'link faults between',
@@ -66,6 +66,16 @@ export const COMMAND_KINDS: { readonly [Of in Command as Of['kind']]: CommandKin
     },
   },
 };
+
+function cutName(links: readonly Link[]): string | undefined {
+  const [first, ...others] = links;
+  if (first === undefined) return undefined;
+  if (others.length === 0) return `one-way cut from ${first.from} to ${first.to}`;
+
+  const senders = new Set(links.map(({ from }) => from));
+  if (!links.some(({ to }) => senders.has(to))) return 'one-way partition';
+  return links.length > 2 ? 'partition' : `cut ${between(links)}`;
+}
 
 const between = (links: readonly Link[]): string =>
   `between ${nodesText([...new Set(links.flatMap(({ from, to }) => [from, to]))].sort())}`;

@@ -82,7 +82,7 @@ export interface FindingsText extends RemedyText {
   readonly faults: string;
   /** The next usual remedy, as a sentence. It may be empty. */
   readonly alternative: string;
-  /** The first of the two remedies that Compare can run. */
+  /** The remedy as a design for Compare. Undefined unless it is a setting or a quorum. */
   readonly design: Design | undefined;
   /** About the replays. */
   readonly notes: readonly string[];
@@ -99,7 +99,7 @@ export function findingsText(findings: Findings, answer: Answer): FindingsText {
     ...remedy,
     faults: faultsText(findings, answer),
     alternative: next && !remedy.note?.includes(next.advice) ? alternativeText(next, findings, op) : '',
-    design: first?.design ?? next?.design,
+    design: first?.design,
     notes: notesOf(findings),
   };
 }
@@ -116,13 +116,22 @@ function alternativeText({ advice, experiment }: Recommendation, findings: Findi
 }
 
 /** These diagnoses name a fault, which is not repeated if it is the only cause. */
-const NAMING_A_FAULT: readonly (DiagnosisKind | undefined)[] = ['partition', 'entry-down', 'wrong-clock', 'copy-lost'];
+const NAMING_A_FAULT: readonly (DiagnosisKind | undefined)[] = [
+  'partition',
+  'one-way-cut',
+  'coordinator-paused',
+  'entry-down',
+  'wrong-clock',
+  'copy-lost',
+];
 /** These lie in the settings or the clients. */
 const EXPOSED_BY_A_FAULT: readonly (DiagnosisKind | undefined)[] = [
   'small-quorums',
   'local-quorums',
   'fallback-counted',
   'no-context',
+  'stale-context',
+  'former-member',
   'concurrent-writes',
   'plain-clocks',
   'truncated-clock',

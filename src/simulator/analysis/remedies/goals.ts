@@ -6,7 +6,7 @@ import { homeReplicasOf } from '../../trace/facts/home-replicas';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
 import type { FactView } from '../../trace/views/views';
 import type { Answer } from '../../trace/why/answer';
-import type { ResultPair } from '../../trace/why/result-comparison';
+import { harmsOf, type ResultPair } from '../../trace/why/result-comparison';
 
 /** The state of a replay's cluster when the question's request is sent. */
 export interface Situation {
@@ -56,6 +56,8 @@ export const areRemoved =
     nodes.every((node) => removed.includes(node));
 
 export const isAnyRepaired: Goal = ({ repaired }) => repaired.length > 0;
+
+export const dropsNothing: Goal = (_, pair) => harmsOf(pair).every(({ kind }) => kind !== 'dropped');
 
 export const isHealed: Goal = ({ hasCuts }) => !hasCuts;
 

@@ -8,8 +8,9 @@ import { isCutEitherWay, isResponsive } from '../../trace/facts/faults';
 import { ringWaitCause } from '../../trace/facts/ring-wait';
 import { fateOfVersion } from '../../trace/facts/write-fate';
 import type { FactView } from '../../trace/views/views';
-import { type Answer, fatedWrites, hasAnomaly } from '../../trace/why/answer';
+import { type Answer, fatedWrites, hasAnomaly, type RequestSummary } from '../../trace/why/answer';
 import { type Diagnosis, diagnose } from '../../trace/why/diagnosis';
+import { type Repeat, repeatOf } from '../../trace/why/repeat';
 
 /** A node that the client could have contacted, and whether it reached most of the home replicas. */
 interface Entry {
@@ -20,6 +21,10 @@ interface Entry {
 export interface Question {
   readonly answer: Answer;
   readonly diagnosis: Diagnosis | undefined;
+  /** What it would do to repeat the write that did not have its effect. */
+  readonly repeat: Repeat | undefined;
+  /** The question about the stale get that caused the siblings. It has no `run` of its own. */
+  readonly staleRead: Omit<Question, 'run'> | undefined;
   /** The best other entry node, and the best of those that were cut off from the client's. */
   readonly otherEntry: Entry | undefined;
   readonly otherSide: Entry | undefined;
@@ -58,26 +63,41 @@ export async function questionOf(
   answer: Answer,
   until: LabTime = lab.now(),
 ): Promise<Question | string | undefined> {
-  const { request: summary, writes, values } = answer;
+  const { request: summary } = answer;
   if (summary === undefined || !hasAnomaly(answer)) return undefined;
 
-  const { request, op, outcome, missed, quorum } = summary;
-  const hasSucceeded = outcome === 'ok';
-
-  const followsFate = op !== 'get' && hasSucceeded && fatedWrites(answer).length > 0;
-  const at = followsFate ? until : answer.at;
+  const followsFate = summary.op !== 'get' && summary.outcome === 'ok' && fatedWrites(answer).length > 0;
   const end = followsFate ? Math.min(lab.now(), until + MIN_AFTERMATH_US) : lab.now();
+  const facts = factsOf(lab.trace, answer, summary);
+
+  try {
+    const run = withoutReloads(await branchOf(lab, end as LabTime));
+    return { ...facts, run, at: followsFate ? until : answer.at };
+  } catch (thrown) {
+    if (!(thrown instanceof LabError)) throw thrown;
+    return `No remedy was tried. ${thrown.message}`;
+  }
+}
+
+function factsOf(trace: ObservableLab['trace'], answer: Answer, summary: RequestSummary): Omit<Question, 'run'> {
+  const { writes, values, at } = answer;
+  const { request, op, outcome, missed, quorum } = summary;
   const relevant = writes.filter(({ version }) => !missed || version.id === missed.version.id);
   const [smallest] = relevant.flatMap((write) => write.quorum?.needed ?? []).sort((a, b) => a - b);
   const quorums = op === 'get' ? { r: quorum?.needed, w: smallest } : { r: undefined, w: quorum?.needed };
 
-  const view = lab.trace.at(answer.at - summary.tookUs);
   const diagnosis = diagnose(answer);
+  const repeat = repeatOf(trace.latest(), answer, diagnosis);
+  const read = diagnosis?.kind === 'stale-context' ? diagnosis.read : undefined;
+  const staleRead = read?.request && factsOf(trace, read, read.request);
+
+  const view = trace.at(at - summary.tookUs);
   const entry = diagnosis?.kind === 'entry-down' ? diagnosis.nodes[0] : summary.via;
   const entries = otherEntriesOf(view, answer, entry);
-  const situation = {
-    answer,
-    diagnosis,
+  return {
+    ...{ answer, diagnosis, repeat, staleRead, request, at, ...quorums },
+    hasSucceeded: outcome === 'ok',
+    digests: values.map(({ digest }) => digest),
     otherEntry: entries[0],
     otherSide: entries.find(({ node }) => entry && isCutEitherWay(view, entry, node)),
     hasCuts: view.links.cut.size > 0,
@@ -86,14 +106,6 @@ export async function questionOf(
     awaited: ringWaitCause(view)?.down ?? [],
     holders: fateOfVersion(view, answer.key, missed?.version.id ?? '')?.holders ?? [],
   };
-
-  try {
-    const run = withoutReloads(await branchOf(lab, end as LabTime));
-    return { run, request, at, hasSucceeded, digests: values.map(({ digest }) => digest), ...quorums, ...situation };
-  } catch (thrown) {
-    if (!(thrown instanceof LabError)) throw thrown;
-    return `No remedy was tried. ${thrown.message}`;
-  }
 }
 
 const leavingNodes = ({ ring }: FactView): Question['leaving'] =>
@@ -107,7 +119,7 @@ function otherEntriesOf(view: FactView, { rows }: Answer, entry: NodeId | undefi
   const home = rows.flatMap(({ node, isHome }) => (isHome ? node : []));
   const ownDc = entry && view.nodes.get(entry)?.dc;
   return [...new Set([...home, ...view.ring.members.map(({ id }) => id)])]
-    .filter((node) => node !== entry && isResponsive(view, node))
+    .filter((node) => node !== entry && isResponsive(view, node) && !view.ring.removed.has(node))
     .map((node) => ({
       node,
       reached: home.filter((replica) => isResponsive(view, replica) && !isCutEitherWay(view, node, replica)).length,

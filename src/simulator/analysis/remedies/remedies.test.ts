@@ -85,7 +85,7 @@ it('tries nothing if the unchanged replay ends differently', async () => {
   expect(status).toBe('not-reproduced');
 });
 
-it('gives a generated request the usual remedies without a replay, and a design for Compare', async () => {
+it('gives a generated request the usual remedies without a replay, and no design in place of an action', async () => {
   const lab = await open({ r: 3, w: 3 });
   await lab.kill('n3');
   await lab.load({ clients: 1, durationMs: 50, via: ['n1'] });
@@ -95,7 +95,7 @@ it('gives a generated request the usual remedies without a replay, and a design 
     remedy: 'Restart n3.',
     replayed: 'This was not replayed.',
     alternative: expect.stringMatching(/^Use majorities: [RW]=2 \(not replayed\)/),
-    design: { config: expect.any(Object) },
+    design: undefined,
     notes: [expect.stringContaining('generated traffic')],
   });
 });

@@ -45,7 +45,7 @@ async function ask(name: string, request: string) {
 
 it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['local-majorities', 'r3', /share no replica.*each_quorum.*majority in the writer’s datacenter too/],
-  ['cp-minority', 'r2', /only n1 seemed up.*partition.*majority’s side.*CAP.*ap with W=1/],
+  ['cp-minority', 'r2', /only n1 seemed up.*partition.*side with most of this key’s replicas.*CAP.*ap with W=1/],
   ['ca-one-down', 'r2', /ca needs every replica.*Restart n3.*cp with R=2 and W=2/],
   ['ca-partition', 'r2', /ca needs every replica.*\| Heal the partition.*CAP.*Use /],
   ['single-copy-wiped', 'r2', /only copy.*N=3 with R=2 and W=2.*returns “a”/],
@@ -78,7 +78,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['conflict-with-small-clocks', 'r4', /had not seen “cup”.*\| Read the siblings/],
   ['entry-and-replica-down', 'r2', /n3, was down, and n2 was down, which left too few.*Restart n2 and n3/],
   ['remote-slow-disk', 'r1', /\| a1’s links to a2 and a3 were too slow for the timeout\. \|/],
-  ['early-purge', 'r3', /confirms them.*Also delete this key again/],
+  ['early-purge', 'r3', /confirms them.*Also delete the key again/],
   ['isolated-with-fallbacks', 'r1', /separated n1 from .*, which left it too few replicas/],
   ['put-beside-tombstone', 'r3', /^The put succeeded, with a tombstone as its sibling\./],
   ['local-read-in-partition', 'r2', /each_quorum.*fails instead.*Also heal the partition/],

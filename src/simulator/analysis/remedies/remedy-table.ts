@@ -6,6 +6,7 @@ import {
   avoidBadLinks,
   blindWrites,
   correctClock,
+  currentMember,
   gossipMs,
   heal,
   mergeSiblings,
@@ -17,11 +18,13 @@ import {
   repairMs,
   replaceSlowDisks,
   restart,
+  restartAnyOne,
   restartEntry,
   restore,
   retry,
   retryElsewhere,
   retryWrite,
+  stallFollowUp,
   unblockRing,
   withRepairs,
 } from './action-remedies';
@@ -29,6 +32,7 @@ import type { Question } from './question';
 import { adding, type Remedy } from './remedy';
 import {
   recoverLoss,
+  redeletion,
   repairAfterRingChanges,
   repairLostCopies,
   wipeOutdatedNodes,
@@ -54,6 +58,11 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
     adding({ note: READ_ANYWAY }, mergeSiblings(q)),
   ],
   'outdated-context': (_, q) => [readFirst([q.request], 'again')],
+  'stale-context': (_, q) => {
+    const merge = mergeSiblings(q);
+    const ofRead = q.staleRead ? remediesFor({ ...q.staleRead, run: q.run }) : [];
+    return [...ofRead.map((remedy) => alsoAdvising(merge[0]?.advice, remedy)), merge];
+  },
   'concurrent-writes': ({ loser }, q) => [
     loser ? setting(q, 'siblings', 'keep siblings, and merge them in the application') : mergeSiblings(q),
   ],
@@ -86,21 +95,19 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
       confirmedPurges(diagnosis, q),
       wipeOutdatedNodes(diagnosis, q),
       setting(q, 'grace', 'lengthen the grace period, and repair within it'),
-    ].map((remedy) => adding({ followUp: 'Also delete this key again.' }, remedy)),
-  'old-backup': () => [
-    [
-      {
-        advice: 'delete the key again, and rebuild a node from its peers if its backup is older than the grace period',
-      },
-    ],
+    ].map((remedy) => alsoAdvising(redeletion(q), remedy)),
+  'old-backup': (_, q) => {
+    const prevention = 'rebuild a node from its peers if its backup is older than the grace period';
+    return [[{ advice: [redeletion(q), prevention].filter(Boolean).join(', and ') }]];
+  },
+  'former-member': (diagnosis, q) => [
+    currentMember(diagnosis, q),
+    majorities(q),
+    retry(q, gossipMs(q), 'the new ring has spread'),
   ],
 
-  partition: (_, q) => {
-    const smallerQuorum = [...lowerToMajority(q), ...reachableQuorum(q)];
-    // In `ca`, no side of a partition that divides the replicas can serve the key.
-    const others = q.run.settings.consistency === 'ca' ? [restore(q), smallerQuorum] : [smallerQuorum, restore(q)];
-    return [otherSide(q), ...others].map((remedy) => adding({ note: CAP }, remedy));
-  },
+  partition: (_, q) => partitionRemedies(q),
+  'one-way-cut': (_, q) => partitionRemedies(q),
   'replicas-down': ({ nodes }, q) =>
     isDatacenterOutage(nodes, q)
       ? [lowerToMajority(q), restart(q), unblockRing(q)]
@@ -111,11 +118,21 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
           lowerToMajority(q),
           setting(q, 'peerToPeer', 'let any replica coordinate'),
         ],
-  'new-owner-down': (_, q) => [restart(q), lowerToMajority(q)],
+  'new-owner-down': (diagnosis, q) => [[...restartAnyOne(diagnosis, q), ...restart(q)], lowerToMajority(q)],
   'entry-down': (_, q) => [otherNode(q), restartEntry(q)],
   'coordinator-lost': (_, q) => [
     [...retryElsewhere(q), ...retry(q, 2 * q.run.settings.suspectAfterMs, 'the failure is detected')],
     restore(q),
+  ],
+  'coordinator-paused': ({ nodes }, q) => [
+    [
+      {
+        advice: 'read the key, and write again if the first attempt did not take effect',
+        followUp: stallFollowUp(nodes),
+        price: 'the client waits longer',
+      },
+    ],
+    setting(q, 'timeouts'),
   ],
   'disk-full': ({ nodes }) => [[{ advice: `free disk space on ${nodesText(nodes)}, or add nodes` }]],
   'hint-limit': (_, q) => [restore(q, ', so that the hints drain'), setting(q, 'hintLimit', 'raise the hint limit')],
@@ -158,6 +175,19 @@ const READ_ANYWAY = 'Also read before each write, although that alone was not sh
 
 const withHealing = ({ hasCuts }: Question, remedy: Remedy): Remedy =>
   adding(hasCuts ? { followUp: 'Also heal the partition.' } : {}, remedy);
+
+/** Adds a task to what remains to be done after the remedy. */
+function alsoAdvising(task: string | undefined, remedy: Remedy): Remedy {
+  if (task === undefined) return remedy;
+  return remedy.map((each) => ({ ...each, followUp: `${each.followUp ?? ''} Also ${task}.`.trim() }));
+}
+
+function partitionRemedies(q: Question): readonly Remedy[] {
+  const smallerQuorum = [...lowerToMajority(q), ...reachableQuorum(q)];
+  // In `ca`, no side of a partition that divides the replicas can serve the key.
+  const others = q.run.settings.consistency === 'ca' ? [restore(q), smallerQuorum] : [smallerQuorum, restore(q)];
+  return [otherSide(q), ...others].map((remedy) => adding({ note: CAP }, remedy));
+}
 
 function isDatacenterOutage(stopped: readonly NodeId[], { answer }: Question): boolean {
   const home = answer.rows.filter(({ isHome }) => isHome);

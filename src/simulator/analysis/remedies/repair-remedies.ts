@@ -1,12 +1,14 @@
 // The usual remedies that bring a write to the replicas which lack it.
 import type { NodeId } from '#base/ids.ts';
+import { joinWithAnd } from '#base/text/format-list.ts';
 import type { Command } from '../../cluster/conductor/commands/command';
+import { MAX_NAMED_VERSIONS, type Named } from '../../trace/story/statements/terms';
 import { agree } from '../../trace/story/statements/wording';
 import { type Clause, type MissReason, subjectOf } from '../../trace/why/answer';
 import { type Diagnosis, nodesBehind } from '../../trace/why/diagnosis';
 import { act, namedNodes, repairMs, repeatWrite } from './action-remedies';
 import { followEach, precede, type Step, wipeBeforeRestart } from './actions';
-import { areRepaired, isAnyRepaired, isRingSettled } from './goals';
+import { areRepaired, dropsNothing, isAnyRepaired, isRingSettled } from './goals';
 import type { Question } from './question';
 import { because, type Remedy } from './remedy';
 import { largerWriteQuorum, moreCopies } from './setting-remedies';
@@ -105,6 +107,22 @@ function catchUp(q: Question): Remedy {
   ];
 }
 
+const valuesText = (values: readonly Named[], many: string): string =>
+  values.length > MAX_NAMED_VERSIONS ? many : joinWithAnd(values.map(({ text }) => text));
+
+/** Returns the advice that removes a deleted value which is back, and no other. Undefined if it has gone since. */
+export function redeletion({ repeat }: Question): string | undefined {
+  if (repeat?.isSafe) return 'delete the key again';
+
+  const { endangered = [], deleted = [] } = repeat ?? {};
+  if (endangered.length === 0) return 'read the key, and remove the deleted value if it is still there';
+  if (deleted.length === 0) return undefined;
+
+  const kept = valuesText(endangered, 'the other values');
+  const write = endangered.length > 1 ? `merge ${kept}, and write the result` : `write ${kept}`;
+  return `${write} back with the read’s context, which removes only ${valuesText(deleted, 'the deleted values')}`;
+}
+
 /** A lost write can be recovered from a removed node or, if it is a delete, simply be repeated. */
 export function recoverLoss(diagnosis: Diagnosis<'all-copies-lost'>, q: Question): readonly Remedy[] {
   const { write } = diagnosis;
@@ -120,7 +138,10 @@ export function recoverLoss(diagnosis: Diagnosis<'all-copies-lost'>, q: Question
   }
   if (write.version.digest !== undefined) return moreCopies(diagnosis, q);
 
-  const again = repeatWrite(q, write.request, 'delete the key again', 'the value can be read until then');
+  const advice = redeletion(q);
+  const price = 'the value can be read until then';
+  const writeBack = advice ? [{ advice, price }] : [];
+  const again = advice && q.repeat?.isSafe ? repeatWrite(q, write.request, advice, price) : writeBack;
   const prevention = largerWriteQuorum(diagnosis, q);
   return isRead ? [again, prevention] : [prevention, again];
 }
@@ -145,7 +166,8 @@ export function wipeOutdatedNodes({ hintHolders }: Diagnosis<'early-purge'>, { a
   const change = {
     name: advice,
     action: wipeBeforeRestart(new Map(outages)),
-    price: 'a wiped node must get its data again',
+    goal: dropsNothing,
+    price: 'a wiped node must get its data again, and loses any write that no other node has',
   };
   return because('an empty disk has no deleted value to bring back', 'purging-after-the-grace-period', [
     { advice, change },

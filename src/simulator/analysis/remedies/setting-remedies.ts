@@ -150,9 +150,10 @@ export function largerWriteQuorum({ write, nodes }: Diagnosis<'all-copies-lost'>
 
 export function moreCopies(diagnosis: Diagnosis<'all-copies-lost'>, q: Question): readonly Remedy[] {
   const { n } = q.run.settings;
-  const backup = [
-    { advice: 'restore a backup, or write the value again', price: 'a backup lacks the writes made after it' },
-  ];
+  const advice = q.repeat?.isSafe
+    ? 'restore a backup, or write the value again'
+    : 'take the value from a backup, and merge it with what a read returns now';
+  const backup = [{ advice, price: 'a backup lacks the writes made after it' }];
   if (diagnosis.nodes.length < n) return [largerWriteQuorum(diagnosis, q), backup];
 
   const larger = n < USUAL_N ? threeReplicas(q) : withReplicas(q, 2 * majorityOf(n) + 1);

@@ -102,6 +102,13 @@ export type Reply =
   /** Without `because`, the node rejected the whole request, for the reason in the summary. */
   | { readonly is: 'rejected'; readonly afterUs: number; readonly because: Rejection | undefined };
 
+/** `in`: only the link from the sender of the request to the row's node was cut. `out`: only the link back. */
+export interface OneWayCut {
+  readonly direction: 'in' | 'out';
+  /** Whether the row's node believed that the sender was up. */
+  readonly seesSenderUp: boolean;
+}
+
 export interface Row {
   readonly node: NodeId;
   readonly dc: string | undefined;
@@ -113,6 +120,8 @@ export interface Row {
   readonly reply: Reply;
   /** What became of the request there. Undefined for a node that it did not need. */
   readonly contact: Contact | undefined;
+  /** Set if a cut kept the node from serving the request, and the other direction worked throughout. */
+  readonly oneWayCut: OneWayCut | undefined;
   /** In time order. */
   readonly clauses: readonly Clause[];
   /** Whether earlier clauses are left out. */
@@ -194,6 +203,8 @@ export interface RequestSummary {
   readonly reported: Failure | undefined;
   /** If it was rejected before anything was sent: the nodes for its quorum that were believed to be up. */
   readonly believedUp: readonly NodeId[] | undefined;
+  /** If it did not succeed while a ring change was moving its key: the home replicas after that change. */
+  readonly newReplicas: readonly NodeId[];
   readonly hasSiblings: boolean;
   /** The values that a get returned as siblings of a later delete. */
   readonly undeleted: Versions;
@@ -243,6 +254,8 @@ export interface Answer {
   readonly values: Versions;
   readonly restored?: Restored | undefined;
   readonly unmerged?: Unmerged | undefined;
+  /** The answer for the stale get on which the write that made these siblings was based. */
+  readonly staleRead?: Answer | undefined;
   readonly lags: readonly Lag[];
   readonly writes: readonly Write[];
   readonly loads: readonly Load[];
@@ -273,6 +286,12 @@ export function fatedWrites({
   // A deleted value that is back matters more than a loss, but only if the read returned it.
   const isReturned = ({ version }: Write) => values.some(({ digest }) => digest === version.digest);
   return [...fated.filter((write) => write.fate === 'resurrected' && isReturned(write)), ...losses];
+}
+
+/** Returns the write that had not seen another: the request's own, or else the last. */
+export function unawareWrite({ request, writes }: Pick<Answer, 'request' | 'writes'>): Write | undefined {
+  const unaware = writes.filter(({ unseen }) => unseen.length > 0);
+  return unaware.find((write) => write.request === request?.request) ?? unaware.at(-1);
 }
 
 /** Whether something went wrong with the request. One that has no response yet counts only if a node is paused. */

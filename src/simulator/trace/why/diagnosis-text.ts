@@ -7,9 +7,9 @@ import { mergeFailureText } from '../story/statements/response-statements';
 import { MAX_NAMED_VERSIONS, type Named, quorumText, versionsText, writeText } from '../story/statements/terms';
 import { agree, nodesText } from '../story/statements/wording';
 import { timeSpanText } from '../text/units';
-import type { Answer, Lag, MissReason, Rules, Write } from './answer';
-import { type Diagnosis, type DiagnosisTable, lookUp, nodesBehind } from './diagnosis';
-import { badlyLinkedNode, endOfCopy, LOSSES } from './obstacles';
+import type { Answer, Lag, MissReason, Row, Rules, Write } from './answer';
+import { type Diagnosis, type DiagnosisTable, diagnose, lookUp, nodesBehind, nodesStopped } from './diagnosis';
+import { badlyLinkedNode, endOfCopy, has, LOSSES } from './obstacles';
 
 type Nodes = readonly NodeId[];
 
@@ -111,7 +111,7 @@ const NUMBERS = ['None', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 
 const numberText = (count: number): string => NUMBERS[count] ?? `${count}`;
 
 function stopText(nodes: Nodes, answer: Answer): string {
-  const paused = nodesBehind(answer, 'paused').filter((node) => nodes.includes(node));
+  const paused = nodesStopped(answer, 'paused').filter((node) => nodes.includes(node));
   if (paused.length === 0) return 'down';
   return paused.length === nodes.length ? 'paused' : 'down or paused';
 }
@@ -156,6 +156,9 @@ function replicasDownText({ nodes }: Diagnosis<'replicas-down'>, answer: Answer)
 
   const effect = request?.outcome === 'ok' ? ', so only fallbacks responded' : needText(answer);
   const stopped = rows.filter(({ node }) => nodes.includes(node));
+  const isOutsideRing = (row: Row) => !row.isHome && (has(row, 'new-owner') || has(row, 'removed'));
+  if (stopped.some(isOutsideRing)) return `${were(nodes)} ${state}${effect}`;
+
   const [dc, ...otherDcs] = new Set(stopped.map((row) => row.dc));
   const local = rows.filter((row) => row.isHome && row.dc === dc);
   const replicas =
@@ -169,6 +172,49 @@ function replicasDownText({ nodes }: Diagnosis<'replicas-down'>, answer: Answer)
   return `${share} ${noun} ${agree(nodes, 'was', 'were')} ${state}${effect}`;
 }
 
+function newOwnerDownText({ nodes, replicas }: Diagnosis<'new-owner-down'>, answer: Answer): string {
+  const state = stopText(nodes, answer);
+  const rule = `During a change, ${answer.rules.consistency} needs a quorum of both the old and the new replicas`;
+  if (!answer.rows.some(({ node, isHome }) => isHome && nodes.includes(node)))
+    return `A ring change was moving the key to ${nodesText(nodes)}, which ${agree(nodes, 'was', 'were')} ${state}. ${rule}`;
+
+  const share = nodes.length === replicas.length ? 'All' : numberText(nodes.length);
+  const total = numberText(replicas.length).toLowerCase();
+  return `${share} of the ${total} new replicas (${replicas.toSorted().join(', ')}) were ${state}. ${rule}`;
+}
+
+function oneWayCutText({ nodes, sender, direction, seesSenderUp }: Diagnosis<'one-way-cut'>, answer: Answer): string {
+  const others = lostPrimary(answer) === nodes.join() ? `${nodes[0]} (the key’s primary)` : nodesText(nodes);
+  const stopped = nodesBehind(answer, 'down', 'paused');
+  const also = stopped.length > 0 ? `. Also, ${were(stopped)} ${stopText(stopped, answer)}` : '';
+  const cut = 'A partition cut the links in one direction';
+  if (direction === 'in') return `${cut}: ${sender} could hear ${others}, but its own messages were lost${also}`;
+
+  const belief = seesSenderUp ? `. That is why ${nodesText(nodes)} still saw it as up` : '';
+  return `${cut}: ${sender} could send to ${others}, but heard nothing back${belief}${also}`;
+}
+
+function formerMemberText({ nodes }: Diagnosis<'former-member'>, { request, rows }: Answer): string {
+  if (!request?.missed) return `The client’s entry node, ${nodesText(nodes)}, had been removed from the ring`;
+
+  const lack = `lacked ${writeText(request.missed.version)}`;
+  const coordinator = rows.find(({ node, isCoordinator }) => isCoordinator && nodes.includes(node));
+  if (coordinator === undefined)
+    return `The get still read from ${nodesText(nodes)}, which had been removed from the ring and ${lack}`;
+
+  const ring = has(coordinator, 'restarted') ? 'restarted with' : 'still used';
+  const how = has(coordinator, 'old-ring') ? `${ring} its old ring, and answered` : 'still answered';
+  return `${coordinator.node} had been removed from the ring, but ${how} from its own copy, which ${lack}`;
+}
+
+function staleContextText({ write, read }: Diagnosis<'stale-context'>): string {
+  const { request, missed } = read.request ?? {};
+  const result = read.values.length === 0 ? 'found no value and missed' : 'missed';
+  const basis = `${operationText(write.version)} was based on the stale get ${request}, which ${result} ${missed && writeText(missed.version)}`;
+  const cause = diagnose(read);
+  return cause ? `${basis}. Why that get was stale: ${lookUp(TEXTS, cause, read)}` : basis;
+}
+
 function partitionText({ nodes }: Diagnosis<'partition'>, answer: Answer): string {
   const primary = lostPrimary(answer);
   if (primary) return `A partition cut ${answer.request?.via} off from ${primary}, the key’s primary`;
@@ -178,7 +224,10 @@ function partitionText({ nodes }: Diagnosis<'partition'>, answer: Answer): strin
   const cut = answer.rows.filter(({ node }) => nodes.includes(node));
   const sender = cut[0]?.contact?.from;
   const beyond = cut.flatMap((row) => (row.contact?.from === sender ? row.node : []));
-  return `A partition separated ${sender} from ${nodesText(beyond.sort())}${also}${needText(answer) || ', which left it too few replicas'}`;
+  const oneWay = cut.flatMap(({ node, oneWayCut }) => (oneWayCut && beyond.includes(node) ? node : []));
+  const which = oneWay.length === beyond.length ? '' : ` for ${nodesText(oneWay.sort())}`;
+  const direction = oneWay.length > 0 ? ` (in one direction only${which})` : '';
+  return `A partition separated ${sender} from ${nodesText(beyond.sort())}${direction}${also}${needText(answer) || ', which left it too few replicas'}`;
 }
 
 function concurrencyText({ write, other, base, loser }: Diagnosis<'concurrent-writes'>, { rows }: Answer): string {
@@ -218,10 +267,12 @@ function copyLostText(diagnosis: Diagnosis<'copy-lost'>, answer: Answer): string
 const TEXTS: DiagnosisTable<Answer, string> = {
   'entry-down': entryDownText,
   'replicas-down': replicasDownText,
-  'new-owner-down': ({ nodes }, answer) =>
-    `A ring change was moving the key to ${nodesText(nodes)}, which ${agree(nodes, 'was', 'were')} ${stopText(nodes, answer)}. During a change, ${answer.rules.consistency} needs a quorum of both the old and the new replicas`,
+  'new-owner-down': newOwnerDownText,
   'coordinator-lost': ({ nodes }) => `The write was forwarded to ${nodesText(nodes)}, not yet known to be unreachable`,
+  'coordinator-paused': ({ nodes }) => `${were(nodes)} paused while coordinating the write`,
   partition: partitionText,
+  'one-way-cut': oneWayCutText,
+  'former-member': formerMemberText,
   'disk-full': ({ nodes }, answer) => `${nodesText(nodes)} had a full disk${meanwhileText(answer)}`,
   'hint-limit': ({ nodes }, answer) => `${nodesText(nodes)} had a full hint store${meanwhileText(answer)}`,
   overloaded: ({ nodes }, answer) => `${were(nodes)} overloaded${meanwhileText(answer)}`,
@@ -245,6 +296,7 @@ const TEXTS: DiagnosisTable<Answer, string> = {
 
   'no-context': ({ write }) =>
     `${operationText(write.version)} had no context, so it did not replace ${write.unseen.length > MAX_NAMED_VERSIONS ? 'the earlier values' : versionsText(write.unseen)}`,
+  'stale-context': staleContextText,
   'concurrent-writes': concurrencyText,
   'wrong-clock': wrongClockText,
   'plain-clocks': () => 'Plain version vectors made false siblings: a value stayed although a later writer had seen it',

@@ -1,16 +1,26 @@
 // The mechanism behind an anomaly or an unsuccessful request. It is data, so that it can be checked and given remedies.
 import type { NodeId } from '#base/ids.ts';
 import type { Named } from '../story/statements/terms';
-import { type Answer, fatedWrites, hasAnomaly, type RequestSummary, type Row, subjectOf, type Write } from './answer';
-import { endOfCopy, has, LOSSES, type Obstacle, obstacleOf } from './obstacles';
+import {
+  type Answer,
+  fatedWrites,
+  hasAnomaly,
+  type OneWayCut,
+  type RequestSummary,
+  type Row,
+  subjectOf,
+  unawareWrite,
+  type Write,
+} from './answer';
+import { endOfCopy, has, isRemoteToQuorum, LOSSES, type Obstacle, obstacleOf, stopIn, wasRemoved } from './obstacles';
 
 type Nodes = readonly NodeId[];
 
 /** The diagnoses that consist of the nodes which did not serve a request. */
 type NodeProblem =
   | 'replicas-down'
-  | 'new-owner-down'
   | 'coordinator-lost'
+  | 'coordinator-paused'
   | 'partition'
   | 'disk-full'
   | 'hint-limit'
@@ -23,9 +33,17 @@ type NodeProblem =
 interface Fields extends Record<NodeProblem, { nodes: Nodes }> {
   /** `others` were stopped too. It is empty if another entry node could have reached a quorum without them. */
   'entry-down': { nodes: Nodes; others: Nodes };
+  /** `replicas` are the home replicas after the ring change. It is empty if the trace does not show them. */
+  'new-owner-down': { nodes: Nodes; replicas: Nodes };
+  /** The links between `sender` and all of `nodes` were cut in the same one direction. */
+  'one-way-cut': { nodes: Nodes; sender: NodeId } & OneWayCut;
+  /** `nodes` had been removed from the ring, and yet served a stale read or were a failed request's entry node. */
+  'former-member': { nodes: Nodes };
   'outdated-context': object;
   'outdated-ring': object;
   'no-context': { write: Write };
+  /** `write` was based on the get that `read` explains, which had missed one of the siblings. */
+  'stale-context': { write: Write; read: Answer };
   /** `write` had not seen `other`. Both replaced `base`. Last-write-wins has discarded `loser`. */
   'concurrent-writes': { write: Write; other: Write; base: Named | undefined; loser: Write | undefined };
   /** The earlier write is the `winner`. The clock of `node` was `ms` ahead. */
@@ -97,6 +115,10 @@ const nodesWith = ({ rows }: Answer, subject: string): Nodes => nodesOf(rows.fil
 export const nodesBehind = (answer: Answer, ...obstacles: readonly (Obstacle | undefined)[]): Nodes =>
   nodesOf(answer.rows.filter((row) => obstacles.includes(obstacleOf(row, answer))));
 
+/** Includes the nodes that were stopped in this way although the request did not need them, or need them any more. */
+export const nodesStopped = (answer: Answer, ...stops: readonly ('down' | 'paused')[]): Nodes =>
+  nodesOf(answer.rows.filter((row) => stops.some((stop) => stop === stopIn(row, answer))));
+
 /** The reasons whose first argument names the nodes that have the problem. */
 const REPORTED_PROBLEMS: Readonly<Record<string, NodeProblem>> = {
   overloaded: 'overloaded',
@@ -126,7 +148,10 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
   const named = [args[0]].flat() as Nodes;
   const reported = REPORTED_PROBLEMS[code];
   if (code === 'conflict') return { kind: 'outdated-context' };
-  if (RING_REASONS.includes(code)) return { kind: 'outdated-ring' };
+  if (RING_REASONS.includes(code)) {
+    const entry = answer.rows.filter(({ node }) => node === request.via);
+    return formerMember(entry, answer) ?? { kind: 'outdated-ring' };
+  }
   if (ENTRY_REASONS.includes(code)) return entryDown(named, answer);
   if (reported) return { kind: reported, nodes: named };
 
@@ -137,9 +162,12 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
   const blocks = (nodes: Nodes) =>
     code === 'unavailable-primary' ? named.every((node) => nodes.includes(node)) : !hasQuorumWithout(nodes, answer);
   const down = stopped.length > 0 ? stoppedNodes(stopped, answer) : undefined;
-  const partition = cut.length > 0 ? ({ kind: 'partition', nodes: cut } as const) : undefined;
+  const partition = cut.length > 0 ? cutNodes(cut, answer) : undefined;
   if (down && blocks(stopped)) return down;
   if (partition && blocks([...stopped, ...cut])) return partition;
+
+  const pause = pausedCoordinator(answer, request);
+  if (pause) return pause;
 
   const hindrance = HINDRANCES.map(([kind, ...obstacles]) => ({ kind, nodes: nodesBehind(answer, ...obstacles) })).find(
     ({ nodes }) => nodes.length > 0,
@@ -151,12 +179,53 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
   return hasLostCoordinator ? { kind: 'coordinator-lost', nodes: named } : (hindrance ?? partition ?? down);
 }
 
+function formerMember(rows: readonly Row[], answer: Answer): Diagnosis | undefined {
+  const nodes = nodesOf(rows.filter((row) => wasRemoved(row, answer)));
+  return nodes.length > 0 ? { kind: 'former-member', nodes } : undefined;
+}
+
+/** The timeouts of a paused node expire while it does nothing, so they are no evidence against other nodes. */
+function pausedCoordinator(answer: Answer, { via }: RequestSummary): Diagnosis | undefined {
+  const { rows } = answer;
+  if (rows.some(({ reply }) => reply.is === 'rejected' && reply.because)) return undefined;
+
+  const paused = nodesStopped(answer, 'paused');
+  if (via && paused.includes(via)) return entryDown([via], answer);
+
+  const nodes = nodesOf(rows.filter(({ node, isCoordinator }) => isCoordinator && paused.includes(node)));
+  return nodes.length > 0 ? { kind: 'coordinator-paused', nodes } : undefined;
+}
+
+function cutNodes(nodes: Nodes, { rows }: Answer): Diagnosis {
+  const cut = rows.filter(({ node }) => nodes.includes(node));
+  const sender = cut[0]?.contact?.from;
+  const direction = cut[0]?.oneWayCut?.direction;
+  const isAlike = cut.every(({ contact, oneWayCut }) => contact?.from === sender && oneWayCut?.direction === direction);
+  if (sender === undefined || direction === undefined || !isAlike) return { kind: 'partition', nodes };
+
+  const seesSenderUp = cut.every(({ oneWayCut }) => oneWayCut?.seesSenderUp);
+  return { kind: 'one-way-cut', nodes, sender, direction, seesSenderUp };
+}
+
 function stoppedNodes(nodes: Nodes, answer: Answer): Diagnosis | undefined {
   const newOwners = nodesWith(answer, 'new-owner');
-  if (nodes.some((node) => !newOwners.includes(node))) return { kind: 'replicas-down', nodes };
-
+  const areNewOwners = nodes.every((node) => newOwners.includes(node));
   // In `ap`, a request does not wait for new owners.
-  return answer.rules.consistency === 'ap' ? undefined : { kind: 'new-owner-down', nodes };
+  if (answer.rules.consistency === 'ap') return areNewOwners ? undefined : replicasDown(nodes, answer);
+
+  const replicas = answer.request?.newReplicas ?? [];
+  const ofNewRing = nodes.filter((node) => replicas.includes(node) || newOwners.includes(node));
+  const hasOldQuorum = replicas.length > 0 && hasQuorumWithout(nodes, answer);
+  const blocksNewRing = areNewOwners || (hasOldQuorum && nodes.some((node) => newOwners.includes(node)));
+  return blocksNewRing ? { kind: 'new-owner-down', nodes: ofNewRing, replicas } : replicasDown(nodes, answer);
+}
+
+/** The cause counts the home replicas or else all nodes, so it includes each of those that its row shows as stopped. */
+function replicasDown(obstacles: Nodes, answer: Answer): Diagnosis {
+  const home = answer.rows.filter((row) => row.isHome && !isRemoteToQuorum(row, answer));
+  const areHome = obstacles.every((node) => home.some((row) => row.node === node));
+  const counted = areHome ? home : answer.rows.filter((row) => obstacles.includes(row.node) || !has(row, 'removed'));
+  return { kind: 'replicas-down', nodes: nodesOf(counted.filter((row) => stopIn(row, answer))) };
 }
 
 function entryDown(nodes: Nodes, answer: Answer): Diagnosis {
@@ -198,6 +267,9 @@ function staleRead(answer: Answer, { missed, quorum }: RequestSummary): Diagnosi
     const stoppedHolder = nodesWith(answer, 'only-copy').find((node) => stopped.includes(node));
     return { kind: 'copy-lost', write, nodes: nodesOf(losers), stoppedHolder };
   }
+
+  const former = formerMember(readers, answer);
+  if (former) return former;
 
   const [written, read] = allowedBy.filter((gap) => gap.kind === 'local-quorum');
   if (written && read) return { kind: 'local-quorums', writtenIn: written.dc, readIn: read.dc };
@@ -280,8 +352,8 @@ function truncation(answer: Answer): Diagnosis | undefined {
   return nodes.length > 0 ? { kind: 'truncated-clock', nodes } : undefined;
 }
 
-function siblings(answer: Answer, { survivors, request }: RequestSummary): Diagnosis | undefined {
-  const { writes, values, rules } = answer;
+function siblings(answer: Answer, { survivors }: RequestSummary): Diagnosis | undefined {
+  const { writes, values, rules, staleRead: read } = answer;
   const duplicate = writes.find(({ isDuplicate, isRepeated }) => isDuplicate || isRepeated);
   if (duplicate) return { kind: 'duplicate-write', write: duplicate };
 
@@ -291,11 +363,11 @@ function siblings(answer: Answer, { survivors, request }: RequestSummary): Diagn
   );
   if (rules.versioning === 'plain' && hasFalseSibling) return { kind: 'plain-clocks' };
 
-  const unaware = writes.filter(({ unseen }) => unseen.length > 0);
-  const write = unaware.find((each) => each.request === request) ?? unaware.at(-1);
+  const write = unawareWrite(answer);
   const other = write && writes.findLast((each) => hasNotSeen(write, each));
   if (write === undefined || other === undefined) return truncation(answer);
   if (write.isBlind && !write.hadReadNothing) return { kind: 'no-context', write };
 
-  return (write.omitsAncestor ? truncation(answer) : undefined) ?? concurrency(write, other);
+  const truncated = write.omitsAncestor ? truncation(answer) : undefined;
+  return truncated ?? (read ? { kind: 'stale-context', write, read } : concurrency(write, other));
 }

@@ -37,6 +37,7 @@ const HINT_ENDS = {
 const LOSSES = { dead: 'down', cut: 'cut', loss: 'dropped', hand: 'dropped' } as const;
 /** Only the first of these is noted for a node. */
 const NOTED_ONCE = ['dropped', 'delayed', 'reachable', 'unheard', 'old-ring', 'slow-link', 'slow-disk'];
+const STOPS: ReadonlySet<LabEvent['kind']> = new Set(['NodePaused', 'NodeKilled', 'NodeCrashed']);
 const KEYLESS: ReadonlySet<LabEvent['kind']> = new Set(['HintsRecovered', 'BitFlipped', 'DiskImported', 'RingAdopted']);
 
 export interface Inquiry {
@@ -245,11 +246,18 @@ export class Evidence {
     if (event.kind === 'MessageSent' && request !== undefined) this.messages.set(event.id, request);
     for (const exchange of this.isOpen ? this.exchanges : [])
       if (!contactsBefore.includes(exchange.contact)) this.noteContact(exchange.node, exchange.at);
+    if (this.isOpen && STOPS.has(event.kind) && this.isServedBy(node)) this.noteState(node, event.at);
     if (isOfWrite) this.readWrite(event, request);
     if (isOwn) this.readRequest(event, node);
     else if (event.kind === 'DiskWiped' && !hadHint) return;
     else if ((isOfKey || !('key' in event)) && request === undefined && !wasOverwrite)
       this.readChange(event, node, had);
+  }
+
+  /** Whether the node is the request's entry node or coordinator, whose part goes on after it has stored its own copy. */
+  private isServedBy(node: NodeId): boolean {
+    const { via, coordinator } = (this.inquiry.request && this.view.requests.recent.get(this.inquiry.request)) ?? {};
+    return node === via || node === coordinator;
   }
 
   private heldBy(node: NodeId): readonly string[] {

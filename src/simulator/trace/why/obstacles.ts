@@ -11,7 +11,7 @@ export const has = ({ clauses }: Row, subject: string): boolean =>
   clauses.some((clause) => subjectOf(clause) === subject);
 
 /** Whether an unsuccessful request counted only the replicas of another datacenter. */
-function isRemoteToQuorum({ dc }: Row, { request, rows }: Answer): boolean {
+export function isRemoteToQuorum({ dc }: Row, { request, rows }: Answer): boolean {
   const { level, homeLevel = level } = request?.quorum ?? {};
   const entry = rows.find(({ node }) => node === request?.via);
   const isLocal = level === 'local_quorum' && homeLevel === 'local_quorum';
@@ -37,6 +37,24 @@ export function obstacleOf(row: Row, answer: Answer): Obstacle | undefined {
   const hasTimeout = outcome !== 'ok' && answer.rows.some((each) => each.reply.is === 'timed-out');
   return outcome === 'abandoned' || hasTimeout ? because : undefined;
 }
+
+/** Returns how the node was stopped during the request, also if that did not keep it from responding. */
+export function stopIn(row: Row, answer: Answer): 'down' | 'paused' | undefined {
+  const obstacle = obstacleOf(row, answer);
+  if (obstacle === 'down' || obstacle === 'paused') return obstacle;
+
+  const sentAt = answer.at - (answer.request?.tookUs ?? 0);
+  const subjects = row.clauses.flatMap((clause) => {
+    if (clause.kind === 'state') return clause.at <= answer.at ? clause.what : [];
+    return clause.kind === 'changed' && clause.at <= sentAt ? clause.what : [];
+  });
+  const last = subjects.findLast((subject) => ['down', 'paused', 'restarted', 'resumed'].includes(subject));
+  return last === 'down' || last === 'paused' ? last : undefined;
+}
+
+/** Whether the node had been removed from the ring when the request was sent. */
+export const wasRemoved = ({ clauses }: Row, { at, request }: Answer): boolean =>
+  clauses.some((clause) => subjectOf(clause) === 'removed' && clause.at <= at - (request?.tookUs ?? 0));
 
 /** The ways in which a node loses a copy, with their wording. */
 export const LOSSES: Readonly<Record<string, string>> = {

@@ -33,7 +33,8 @@ export function persists(pair: ResultPair): boolean {
 
   switch (anomaly) {
     case 'siblings':
-      return result.anomalies.includes(anomaly) || (result.op === 'get' && haveSameResponse(result, before));
+      if (result.anomalies.includes(anomaly)) return true;
+      return result.op === 'get' && haveSameResponse(result, before) && !returnsRecreatedKey(pair);
     case 'resurrected':
       return result.op === 'get' && haveSameResponse(result, before);
     case 'restored-item':
@@ -70,6 +71,13 @@ export function isImproved(pair: ResultPair): boolean {
     default:
       return !persists(pair);
   }
+}
+
+/** Whether the original get returned a value that was written after the last delete, and so is meant to stay. */
+function returnsRecreatedKey({ original, before }: ResultPair): boolean {
+  const earlier = [...original.results.values()].filter(({ key, sentAt }) => key === before.key && sentAt <= before.at);
+  const deletion = earlier.findLast(({ op }) => op === 'delete');
+  return deletion !== undefined && earlier.some((put) => put.sentAt >= deletion.at && hasValueOf(before, put));
 }
 
 /** Whether a read missed a delete whose client is now told that it did not succeed, so that the value may stay. */

@@ -41,6 +41,7 @@ export function resultText(pair: ResultPair): string {
     if (anomaly === 'siblings' && !values.endsWith('siblings')) return `returns ${values} as siblings`;
     if (anomaly || !haveSameResponse(result, before))
       return `returns ${values}${(anomaly && READ_NOTES[anomaly]) ?? ''}`;
+    if (cured === 'siblings') return `returns only ${values}`;
     if (before.missing && pair.changed.results.get(before.missing)?.outcome !== 'ok')
       return `returns ${values}, and the missing write was never acknowledged`;
     return `returns ${values}, and ${cured === 'backward' ? 'no earlier read returned newer data' : 'misses no acknowledged write'}`;

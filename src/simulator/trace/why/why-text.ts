@@ -13,6 +13,7 @@ import { fatedWrites, hasAnomaly, subjectOf } from './answer';
 import { clauseText, REJECTIONS } from './clause-text';
 import { diagnose } from './diagnosis';
 import { diagnosisText, itemsText } from './diagnosis-text';
+import { has } from './obstacles';
 import { waitSentences } from './wait-text';
 
 export interface Sentence {
@@ -79,19 +80,19 @@ function replyText(row: Row, request: RequestSummary | undefined): string {
   }
 }
 
-function placeText({ standsInFor, clauses }: Row): string {
-  if (standsInFor !== undefined) return `fallback for ${standsInFor}`;
-  if (clauses.some(({ kind }) => kind === 'hinted')) return 'fallback';
-  if (clauses.some(({ kind }) => kind === 'new-owner')) return 'new owner';
-  if (clauses.some((clause) => clause.kind === 'ring' && clause.what === 'joined')) return 'new member';
-  return clauses.some((clause) => clause.kind === 'ring' && clause.what === 'removed')
-    ? 'former member'
-    : 'not a home replica';
+/** Undefined for a home replica, unless it is one only in an outdated ring. */
+function placeText(row: Row): string | undefined {
+  if (row.standsInFor !== undefined && !row.isHome) return `fallback for ${row.standsInFor}`;
+  if (has(row, 'removed')) return 'former member';
+  if (row.isHome) return undefined;
+  if (has(row, 'hinted')) return 'fallback';
+  if (has(row, 'new-owner')) return 'new owner';
+  return has(row, 'joined') ? 'new member' : 'not a home replica';
 }
 
 function roleText(row: Row): string {
-  const { dc, capacity, isHome, isCoordinator } = row;
-  return [dc, capacity && `capacity ${capacity}`, isCoordinator && 'coordinator', !isHome && placeText(row)]
+  const { dc, capacity, isCoordinator } = row;
+  return [dc, capacity && `capacity ${capacity}`, isCoordinator && 'coordinator', placeText(row)]
     .filter(Boolean)
     .join(', ');
 }

@@ -6,11 +6,8 @@ import { isLoadRequest, loadOf } from '#base/load-request-ids.ts';
 import { isOverload } from '#base/reasons.ts';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
-import { stopOf } from '../facts/hindrances';
-import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
-import { descendsFrom } from '../facts/overwrite';
+import { homeReplicasOf, nextHomeReplicasOf, purgeBlockers } from '../facts/home-replicas';
 import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
-import { ringWaitCause } from '../facts/ring-wait';
 import { missesOnlyTombstone, quorumGaps } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfVersion, fateOfWrite, isLoss, lostWrites } from '../facts/write-fate';
 import type { TraceLog } from '../log/trace-log';
@@ -18,25 +15,16 @@ import { endedRecord } from '../projections/records';
 import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
 import { labelledName, valueName } from '../text/version-names';
-import type { ClusterView, Contact, FactView, RequestView, VersionNode } from '../views/views';
-import {
-  type Answer,
-  type Clause,
-  type Load,
-  type RequestSummary,
-  type Row,
-  type Rules,
-  subjectOf,
-  type Write,
-} from './answer';
+import type { ClusterView, FactView, VersionNode } from '../views/views';
+import { type Answer, type Load, type RequestSummary, type Row, type Rules, unawareWrite, type Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
 import { lagsOf } from './lag';
 import { discardedByRead, hasSiblings, undeletedValues, valueUndoing } from './request-results';
 import { restoredItemsOf } from './restored-items';
-import { overwritesUnread, writesOf } from './writes';
+import { contactsOf, noteStanding, oneWayCutAt, rowsOf } from './rows';
+import { overwritesUnread, readBehind, writesOf } from './writes';
 
 const MAX_WRITES = 4;
-const MAX_CLAUSES = 8;
 /** The answer for a key follows this many of its latest writes, besides those that are current or lost. */
 const RECENT_WRITES = 3;
 
@@ -112,6 +100,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     tookUs: at - found.at,
     reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
     believedUp: request?.refusal?.reached,
+    newReplicas: response?.outcome === 'ok' ? [] : newReplicasOf(moment, evidence, home),
     hasSiblings: response !== undefined && hasSiblings(response),
     undeleted: result ? undeletedValues(moment, result).map(name) : [],
     survivors: siblings.some(isOwn) ? siblings.filter((each) => !isOwn(each)).map(name) : [],
@@ -122,7 +111,11 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     },
   };
   const values = result ? valuesOf(moment, result, name) : [];
-  const rows = rowsOf(evidence, home, request, contacts, (node) => evidence.replies.get(node) ?? { is: 'not-asked' });
+  const replyOf = (node: NodeId) => evidence.replies.get(node) ?? ({ is: 'not-asked' } as const);
+  const rows = rowsOf(evidence, home, request, contacts, replyOf).map((row) => ({
+    ...row,
+    oneWayCut: oneWayCutAt(row, moment, () => trace.events({ from: found.at, to: at })),
+  }));
   const isBusy =
     isOverload(summary.reported?.reasonData) ||
     rows.some(({ clauses, reply }) => clauses.some(({ kind }) => kind === 'queued') || isOverloaded(reply));
@@ -142,6 +135,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     values,
     restored,
     unmerged,
+    staleRead: staleReadOf(trace, moment, { request: summary, writes }, siblings),
     lags,
     writes,
     loads,
@@ -159,18 +153,27 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(moment), allowedBy: gaps };
 }
 
-/** A `needed` node that the request never came near can still have been down or paused. */
-function contactsOf(
-  evidence: Evidence,
-  needed: readonly (NodeId | undefined)[],
-): ReadonlyMap<NodeId, Contact | undefined> {
-  const { view, replies, clauses } = evidence;
-  const contactOf = (node: NodeId): Contact | undefined =>
-    evidence.contactOf(node) ??
-    (needed.includes(node) ? { is: 'not-asked', from: undefined, because: stopOf(view, node) } : undefined);
+/** Empty unless the change in progress is the one whose new owners the request met. */
+function newReplicasOf(view: FactView, { inquiry, newOwners }: Evidence, home: readonly NodeId[]): readonly NodeId[] {
+  if (newOwners.length === 0) return [];
 
-  const nodes = [...needed.filter((node) => node !== undefined), ...replies.keys(), ...clauses.keys()];
-  return new Map(nodes.map((node) => [node, contactOf(node)]));
+  const next = nextHomeReplicasOf(view, inquiry.key);
+  const added = next.filter((node) => !home.includes(node));
+  return added.length === newOwners.length && added.every((node) => newOwners.includes(node)) ? next : [];
+}
+
+/** Explains the get on which a write was based, if one of the siblings is a version that this get missed. */
+function staleReadOf(
+  trace: TraceLog,
+  view: FactView,
+  answer: Pick<Answer, 'request' | 'writes'>,
+  siblings: readonly SiblingSummary[],
+): Answer | undefined {
+  const write = answer.request?.hasSiblings && !answer.request.missed ? unawareWrite(answer) : undefined;
+  const read = write && readBehind(view, write);
+  const miss = read?.missed ?? read?.wentBack;
+  const isSibling = miss && siblings.some(({ dot }) => versionId(dot) === versionId(miss.dot));
+  return read && isSibling ? whyRequest(trace, read.request) : undefined;
 }
 
 function unmergedOf({ merge }: Evidence): Answer['unmerged'] {
@@ -382,100 +385,4 @@ function withRivals(view: FactView, key: string, versions: readonly VersionNode[
   });
   const chosen = [...new Set(all)].slice(0, MAX_WRITES);
   return [...(view.versions.get(key)?.versions.values() ?? [])].filter((version) => chosen.includes(version));
-}
-
-/** Notes the states of the nodes that did not respond, the changes of the ring, and the writes that a replica missed. */
-function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime): void {
-  const { key, followed, name } = evidence.inquiry;
-  const { view, replies, clauses, deliveries } = evidence;
-  const { hints, nodes: holders } = keyStateOf(view, key);
-  const isWriting = followed.some(({ request }) => request !== undefined && request === evidence.inquiry.request);
-  for (const { holder, owner, holds } of hints) {
-    evidence.noteTransfer(holder, owner, at);
-    if (!isWriting && holds.some((id) => evidence.inquiry.ids.has(id)))
-      evidence.note(holder, { kind: 'hint-held', owner, at });
-  }
-
-  for (const node of new Set([...home, ...holders, ...replies.keys(), ...clauses.keys()])) {
-    const { is = 'silent' } = replies.get(node) ?? {};
-    if (is === 'silent') evidence.noteState(node, at);
-    if (is === 'silent' && home.includes(node) && view.ring.leaving.includes(node))
-      evidence.note(node, { kind: 'leaving', delay: ringWaitCause(view), at });
-
-    const removal = view.ring.removed.get(node);
-    const change = view.ring.changes.find((each) => each.kind === 'replace' && each.node === node);
-    const other = change?.kind === 'replace' ? change.member.id : undefined;
-    if (removal !== undefined) evidence.note(node, { kind: 'ring', what: 'removed', other, at: removal.at });
-  }
-
-  for (const version of followed) {
-    const write = version.request && evidence.requests.get(version.request);
-    if (!write || write.preference.length === 0 || version.mintedAt > at) continue;
-    if (write.request === evidence.inquiry.request) continue; // its replies say the same
-    if (followed.some((other) => other.acknowledged && other.value && descendsFrom(other, version))) continue;
-
-    const formerMembers = write.preference.filter((node) => view.ring.removed.has(node) && clauses.has(node));
-    for (const node of new Set([...home, ...formerMembers])) {
-      const delivery = deliveries.get(`${write.request} ${node}`);
-      if (node === version.coordinator || delivery === 'arrived') continue;
-
-      const isSkipped = write.replicas.some((replica) => replica.node === node && replica.state === 'skipped');
-      const unlisted = evidence.homes.get(version.id)?.includes(node) ? 'old-ring' : 'not-replica';
-      const unsent = write.preference.includes(node) ? 'unsent' : unlisted;
-      const isSettled = delivery !== undefined && delivery !== 'in-flight' && delivery !== 'stopped';
-      const wentDownLater = delivery === 'down' && version.obstacles?.[node] === undefined;
-      const reason = isSettled ? delivery : (version.obstacles?.[node] ?? delivery ?? (isSkipped ? 'skipped' : unsent));
-      const because = wentDownLater ? 'stopped' : reason;
-      if (because === 'not-replica' && clauses.get(node)?.some((each) => subjectOf(each) === 'joined')) continue;
-
-      evidence.note(node, {
-        kind: 'missed',
-        version: name(version),
-        from: version.coordinator,
-        because,
-        at: version.mintedAt,
-      });
-      if (because === 'old-ring') evidence.noteJoin(node);
-      if (because === 'in-flight') evidence.noteTransfer(node, version.coordinator, at);
-    }
-  }
-}
-
-function rowsOf(
-  { view, clauses, replies, order }: Evidence,
-  home: readonly NodeId[],
-  request: RequestView | undefined,
-  contacts: ReadonlyMap<NodeId, Contact | undefined>,
-  replyOf: (node: NodeId) => Row['reply'],
-): readonly Row[] {
-  // A damaged disk or a new member elsewhere in the cluster has nothing to do with this key.
-  const isKeyless = (clause: Clause) =>
-    clause.kind === 'ring' || (clause.kind === 'changed' && ['flipped', 'imported', 'replaced'].includes(clause.what));
-  const involved = [...clauses].flatMap(([node, own]) => (own.every(isKeyless) ? [] : node));
-  // A node that has left is no longer in the view.
-  const joined = view.ring.changes.flatMap((change) => (change.kind === 'remove' ? [] : change.member));
-  const everMembers = [...(view.cluster.settings?.nodes ?? []), ...joined];
-  const byName = (a: NodeId, b: NodeId) => a.localeCompare(b, 'en', { numeric: true });
-
-  return [...new Set([...home.toSorted(byName), ...[...replies.keys(), ...involved].sort(byName)])].map((node) => {
-    const reply = replyOf(node);
-    const all = (clauses.get(node) ?? []).toSorted((a, b) => a.at - b.at || (order.get(a) ?? 0) - (order.get(b) ?? 0));
-    // Latency explains nothing about a node that no message was meant to reach.
-    const isIdle = reply.is === 'not-asked' && all.every(({ kind }) => kind === 'stored' || kind.startsWith('slow'));
-    const own = isIdle ? all.filter(({ kind }) => kind === 'stored') : all;
-
-    const { dc, capacity } = view.nodes.get(node) ?? everMembers.find(({ id }) => id === node) ?? {};
-    return {
-      node,
-      dc,
-      capacity: view.cluster.settings?.serviceRate && capacity !== 1 ? capacity : undefined,
-      isHome: home.includes(node),
-      isCoordinator: node === request?.coordinator,
-      standsInFor: request?.replicas.find((replica) => replica.node === node)?.standsInFor,
-      reply,
-      contact: contacts.get(node),
-      clauses: own.slice(-MAX_CLAUSES),
-      hasEarlier: own.length > MAX_CLAUSES,
-    };
-  });
 }

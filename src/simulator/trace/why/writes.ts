@@ -1,15 +1,16 @@
 // Describes the writes that an answer to "why?" refers to.
+import { firstAttemptOf } from '#base/attempts.ts';
 import type { NodeId } from '#base/ids.ts';
-import { isLoadRequest } from '#base/load-request-ids.ts';
+import { isLoadRequest, loadOf } from '#base/load-request-ids.ts';
 import { covers } from '../events/causality';
-import type { ResponseEvent } from '../events/event';
+import type { Clock, ResponseEvent } from '../events/event';
 import { isGone } from '../facts/faults';
 import { ancestorsOf, isSameWrite } from '../facts/overwrite';
 import { hasUntracedLoad, responseStatus } from '../facts/replicas';
 import { fateOfVersion, isLoss } from '../facts/write-fate';
 import { quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
-import type { FactView, VersionNode } from '../views/views';
+import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Write } from './answer';
 import type { Evidence } from './evidence';
 import { discardedByRead, hadReadNothing } from './request-results';
@@ -23,7 +24,7 @@ export function overwritesUnread({ cluster }: FactView, write: VersionNode, prev
 
 /** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */
 export function writesOf(
-  view: FactView,
+  view: ClusterView,
   evidence: Evidence,
   showsOverwrites: boolean,
   read?: ResponseEvent,
@@ -49,6 +50,7 @@ export function writesOf(
     const holders = isLoss(fate) || hasUntracedLoad(view, key) ? [] : (fate?.holders ?? []);
     const sent = evidence.requests.get(request);
     const response = evidence.responses.get(request);
+    const readsFirst = isLoadRequest(request) && view.loads.all.get(loadOf(request))?.plan.blind === false;
     const isCorrected = skewMs !== 0 && view.nodes.get(coordinator)?.clock === undefined;
 
     // In `cp`, a version's context is what its coordinator knew, and a client's context names only the newest version.
@@ -77,7 +79,8 @@ export function writesOf(
       unseen: unseen.map(name),
       omitsAncestor: unseen.some((other) => ancestorsOf(context, all).includes(other)),
       isBlind: context.length === 0,
-      hadReadNothing: context.length === 0 && !isLoadRequest(request) && hadReadNothing(view, key, version),
+      hadReadNothing:
+        context.length === 0 && (isLoadRequest(request) ? readsFirst : hadReadNothing(view, key, version)),
       isLate: version.late !== undefined,
       isDuplicate: !acknowledged && all.some((twin) => twin.acknowledged && isSameWrite(twin, version)),
       isRepeated: response?.outcome === 'unknown' && followed.slice(i + 1).some((later) => repeats(later, version)),
@@ -86,6 +89,27 @@ export function writesOf(
       strandedOn: fate?.kind === 'lost' ? strandedHolders(view, key, version, fate.loss?.nodes) : [],
     };
   });
+}
+
+const isSameContext = (one: Clock, other: Clock): boolean =>
+  one.every((entry) => covers(other, entry)) && other.every((entry) => covers(one, entry));
+
+/**
+ * Returns the last get of the write's client that returned its context. A load's client reads just before it writes,
+ * through the same node. Undefined if there was no such get, or the view has evicted it.
+ */
+export function readBehind({ requests }: FactView, write: Write): RequestView | undefined {
+  const sent = requests.recent.get(firstAttemptOf(write.request));
+  if (sent === undefined || (write.isBlind && !write.hadReadNothing)) return undefined;
+
+  const isOfClient = ({ request, client, via }: RequestView) =>
+    isLoadRequest(sent.request)
+      ? isLoadRequest(request) && loadOf(request) === loadOf(sent.request) && via === sent.via
+      : !isLoadRequest(request) && client === sent.client;
+  const reads = [...requests.recent.values()]
+    .filter((each) => each.op === 'get' && each.outcome === 'ok' && each.key === sent.key && isOfClient(each))
+    .filter(({ answeredAt = 0, context }) => answeredAt <= sent.startedAt && isSameContext(context, sent.given ?? []));
+  return reads.sort((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0)).at(-1);
 }
 
 /** Whether a client sent the same put again, without having seen the first. */

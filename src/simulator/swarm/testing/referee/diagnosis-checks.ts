@@ -1,12 +1,12 @@
 // Checks each kind of diagnosis against what happened: the commands, the messages and the disks.
 import type { NodeId } from '#base/ids.ts';
-import type { Write } from '#simulator/trace/why/answer.ts';
+import type { Row, Write } from '#simulator/trace/why/answer.ts';
 import type { Diagnosis, DiagnosisKind, DiagnosisTable } from '#simulator/trace/why/diagnosis.ts';
 import { hasSeen } from './client-history';
-import { sendersOf, wasHindered, wasOnlySilent } from './hindrance-checks';
-import { type Claims, idsIn, type Moment } from './moment';
+import { sendersOf, wasCutOneWay, wasHindered, wasOnlySilent } from './hindrance-checks';
+import { areSame, type Claims, idsIn, type Moment } from './moment';
 import { goesBackwards, isStale } from './response-checks';
-import { entryOf, isNewOwner, possibleHomes, startOf } from './why-row-checks';
+import { entryOf, isNewOwner, possibleHomes, possibleNewHomes, startOf } from './why-row-checks';
 
 /** `m` is the moment of the response or, if the diagnosis is about a write's fate, up to which that is followed. */
 export const diagnosisClaims = (diagnosis: Diagnosis | undefined, m: Moment): Claims =>
@@ -101,6 +101,73 @@ function hasReplacedVersion(m: Moment): boolean {
   );
 }
 
+/** Whether the request belongs to a load whose clients read before they write. */
+export const readsFirst = (m: Moment): boolean =>
+  m.events('LoadStarted', 0).some(({ load, blind }) => !blind && m.subject.request?.startsWith(`${load}/`));
+
+const coordinatorsOf = (m: Moment) => m.ownEvents('CoordinationStarted').map(({ node }) => node as NodeId);
+
+const respondersOf = (m: Moment): readonly NodeId[] => m.ownEvents('ReplicaAnswered').map(({ replica }) => replica);
+
+function wasBasedOnStaleRead({ write, read }: Diagnosis<'stale-context'>, m: Moment): boolean {
+  const { created, operation, attempt } = m.version(write.version) ?? {};
+  const get = m.with({ request: read.request?.request, at: read.at });
+  const { op, endedAt, response } = get.operation ?? {};
+  const missed = read.request?.missed?.version;
+  if (!created || !operation || !response || !missed || op !== 'get') return false;
+
+  const contextOf = (clock: typeof created.context) => clock.map(({ actor, counter }) => `${actor}:${counter}`);
+  return (
+    (endedAt ?? m.at) <= operation.sentAt &&
+    get.attempt?.received?.client === attempt?.received?.client &&
+    areSame(contextOf(response.context), contextOf(attempt?.received?.context ?? [])) &&
+    (isStale(get, missed) || goesBackwards(get, missed)) &&
+    idsIn(m.operation?.response).includes(missed.id ?? '')
+  );
+}
+
+const STALE_READS: readonly unknown[] = ['small-quorums', 'fallback-counted', 'local-quorums', 'replicas-moved'];
+const SILENCES: readonly unknown[] = [undefined, 'slow-replicas', 'false-suspicion', 'lost-messages'];
+
+/** A diagnosis can be true, and still leave out what mattered more. `m` is the moment of the response. */
+export function omissionClaims(diagnosis: Diagnosis | undefined, rows: readonly Row[], m: Moment): Claims {
+  if (m.subject.request === undefined) return {};
+
+  const since = startOf(m);
+  const before = m.with({ at: m.at - 1 });
+  const nodes = diagnosis && 'nodes' in diagnosis ? diagnosis.nodes : [];
+  const isFormerMember = (node: NodeId) => m.with({ at: since - 1 }).isRemoved(node);
+  const { end } = m.attempt ?? {};
+  const hasFailed = end?.kind === 'RequestAnswered' && end.outcome !== 'ok';
+  const wasPaused = (node: NodeId) =>
+    before.commands('PauseNode', since + 1).some((each) => each.node === node) && before.was(node, 'paused', since);
+  const isOneWay = (direction: 'in' | 'out') =>
+    sendersOf(m).length === 1 &&
+    nodes.every((node) => sendersOf(m).every((sender) => wasCutOneWay(node, sender, direction, m))) &&
+    m.commands('Cut').length + m.with({ at: since }).commands('Heal').length === 0;
+
+  const isShownStopped = ({ node, clauses }: Row) =>
+    clauses.some(
+      (clause) =>
+        clause.kind === 'state' &&
+        clause.at < m.at &&
+        m.witness
+          .state(node)
+          .during(clause.at + 1, m.at)
+          .every((state) => state === clause.what),
+    );
+  const countsAllNodes = rows.some(({ node, isHome }) => !isHome && nodes.includes(node));
+  const counted = rows.filter(({ node, isHome, dc }) => (countsAllNodes ? !m.isRemoved(node) : isHome && !dc));
+
+  return {
+    namesAFormerMember: !STALE_READS.includes(diagnosis?.kind) || !respondersOf(before).some(isFormerMember),
+    namesTheDirection: diagnosis?.kind !== 'partition' || !(isOneWay('in') || isOneWay('out')),
+    namesAPause: !hasFailed || !SILENCES.includes(diagnosis?.kind) || !coordinatorsOf(m).slice(-1).some(wasPaused),
+    countsAsTheRows:
+      diagnosis?.kind !== 'replicas-down' || counted.filter(isShownStopped).every(({ node }) => nodes.includes(node)),
+  };
+}
+
 const CHECKS: DiagnosisTable<Moment, boolean> = {
   'entry-down': (diagnosis, m) =>
     ofEach((node) => entryOf(m) === node || hasReason(m, /^node-down/, node))(diagnosis, m) &&
@@ -108,7 +175,19 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
   'replicas-down': (diagnosis, m) =>
     ofEach(wasStopped)(diagnosis, m) &&
     possibleHomes(m).some((home) => home.some((node) => diagnosis.nodes.includes(node))),
-  'new-owner-down': ofEach((node, m) => m.settings.consistency !== 'ap' && wasStopped(node, m) && isNewOwner(node, m)),
+  'new-owner-down': ({ nodes, replicas }, m) =>
+    m.settings.consistency !== 'ap' &&
+    nodes.some((node) => isNewOwner(node, m)) &&
+    nodes.every((node) => wasStopped(node, m) && (isNewOwner(node, m) || replicas.includes(node))) &&
+    (replicas.length === 0 || possibleNewHomes(m).some((home) => areSame(home, replicas))),
+  'coordinator-paused': ofEach((node, m) => coordinatorsOf(m).includes(node) && m.was(node, 'paused', startOf(m))),
+  'one-way-cut': ({ nodes, sender, direction, seesSenderUp }, m) =>
+    sendersOf(m).includes(sender) &&
+    ofEach((node) => wasCutOff(node, m) && wasCutOneWay(node, sender, direction, m))({ nodes }, m) &&
+    (!seesSenderUp || nodes.every((node) => m.believes(node, sender, 'up'))),
+  'former-member': ofEach(
+    (node, m) => m.with({ at: startOf(m) }).isRemoved(node) && (entryOf(m) === node || respondersOf(m).includes(node)),
+  ),
   'coordinator-lost': ofEach(
     (node, m) => m.sent('CoordinateWrite', undefined, node).length > 0 && (wasStopped(node, m) || wasCutOff(node, m)),
   ),
@@ -132,7 +211,11 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
     m.versions.some(({ created }) => !hasSeen(m.attempt?.received?.context ?? [], created.dot)),
   'outdated-ring': (_, m) => hasRingChange(m) && hasReason(m, /ring-changed|not-a-|abandoned/),
 
-  'no-context': ({ write }, m) => m.version(write.version)?.created.context.length === 0 && m.versions.length > 1,
+  'no-context': ({ write }, m) =>
+    m.version(write.version)?.created.context.length === 0 &&
+    m.versions.length > 1 &&
+    !readsFirst(m.with({ request: write.request })),
+  'stale-context': wasBasedOnStaleRead,
   'concurrent-writes': ({ write, other, base, loser }, m) =>
     hadSeen(write, other.version, m) === false &&
     hadSeen(other, write.version, m) === false &&

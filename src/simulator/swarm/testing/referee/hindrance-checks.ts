@@ -1,6 +1,6 @@
 // Checks what is said to have hindered a request at a node, against the faults and the request's own messages.
 import type { NodeId } from '#base/ids.ts';
-import type { Row } from '#simulator/trace/why/answer.ts';
+import type { OneWayCut, Row } from '#simulator/trace/why/answer.ts';
 import type { Claims, Moment } from './moment';
 import { bothWays, entryOf, isReliable, REQUESTS, rejectionTimes, startOf } from './why-row-checks';
 
@@ -138,8 +138,15 @@ function endedSo(node: NodeId, from: NodeId, is: Contact['is'], m: Moment): bool
   return endings[is]();
 }
 
+/** Whether, during the request, only this direction of the link between the two was cut. */
+export function wasCutOneWay(node: NodeId, sender: NodeId, direction: OneWayCut['direction'], m: Moment): boolean {
+  const [from, to] = direction === 'in' ? [sender, node] : [node, sender];
+  const since = startOf(m);
+  return m.wasCut(from, to, since) && !m.with({ at: Math.max(since, m.at - 1) }).wasCut(to, from, since + 1);
+}
+
 /** The answer for a key has no request, and its rows have a contact only for a node that blocks a purge. */
-export function contactClaims({ node, contact }: Row, m: Moment): Claims {
+export function contactClaims({ node, contact, oneWayCut }: Row, m: Moment): Claims {
   if (contact === undefined) return {};
 
   const { is, from = node, because } = contact;
@@ -147,6 +154,8 @@ export function contactClaims({ node, contact }: Row, m: Moment): Claims {
     return {
       [`contact: ${is}`]: endedSo(node, from, is, m),
       [`hindered: ${because}`]: because === undefined || wasHindered(node, from, because, m),
+      isCutOneWay: oneWayCut === undefined || wasCutOneWay(node, from, oneWayCut.direction, m),
+      seesTheSenderUp: !oneWayCut?.seesSenderUp || m.believes(node, from, 'up'),
     };
 
   const isCut = because === 'cut' && (m.wasCut(from, node) || m.wasCut(node, from));

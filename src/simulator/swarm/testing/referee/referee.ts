@@ -19,6 +19,7 @@ import { wordingsOf } from '#simulator/trace/story/statements/statement.ts';
 import { firstThatFits } from '#simulator/trace/story/statements/wording.ts';
 import { Story } from '#simulator/trace/story/story.ts';
 import { diagnose } from '#simulator/trace/why/diagnosis.ts';
+import { repeatOf } from '#simulator/trace/why/repeat.ts';
 import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
 import { answerLines } from '#simulator/trace/why/why-text.ts';
 import { type Finding, newFinding } from '../../finding';
@@ -150,13 +151,18 @@ function answersOf(trace: TraceLog, end: Moment): readonly Utterance[] {
 
   const keys = [...end.truth.recordsByKey.keys()].slice(0, MAX_QUESTIONS / 2);
   const answers = [...asked.map(({ request }) => whyRequest(trace, request)), ...keys.map((key) => whyKey(trace, key))];
-  return answers.flatMap((answer) =>
-    answer === undefined || answer.gap === 'untraced'
-      ? []
-      : utterance({ kind: 'why', ...answer, diagnosis: diagnose(answer) } as const, end, (said) =>
-          answerLines(said).join('\n'),
-        ),
-  );
+  return answers.flatMap((answer) => {
+    if (answer === undefined || answer.gap === 'untraced') return [];
+
+    const diagnosis = diagnose(answer);
+    const statement = {
+      kind: 'why',
+      ...answer,
+      diagnosis,
+      repeat: repeatOf(trace.latest(), answer, diagnosis),
+    } as const;
+    return utterance(statement, end, (said) => answerLines(said).join('\n'));
+  });
 }
 
 /** A line's label is recomputed at every playhead position, so it is judged halfway and at the end. */

@@ -1,6 +1,7 @@
 // A scene fixes the order of a plan's steps. The seed chooses the nodes, the times and the number of keys.
 import { type NodeId, requestId } from '#base/ids.ts';
 import { pick, type RandomStream } from '#base/random.ts';
+import { sharedRing } from '#store/protocol/ring/shared-ring.ts';
 import type { SettingsInput } from '#store/protocol/settings.ts';
 import { valueFrom } from '#store/protocol/value.ts';
 import type { PlanStep } from '../../plan';
@@ -51,6 +52,11 @@ class Script {
   isolate(node: NodeId, fromMs: number, untilMs: number): void {
     this.steps.push(...cut(linksBetween([node], this.nodes), 1000 * fromMs, 1000 * untilMs));
   }
+}
+
+export function homeReplicasOf({ settings }: Context, key: string): readonly NodeId[] {
+  const ring = sharedRing(settings);
+  return ring.preference(ring.tokenOf(key), settings.n);
 }
 
 export function scene(

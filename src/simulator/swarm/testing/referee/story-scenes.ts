@@ -1,9 +1,9 @@
 // Scenes for what random steps seldom reach, such as a resurrection.
 import { type NodeId, requestId } from '#base/ids.ts';
 import { pick, type RandomStream } from '#base/random.ts';
-import { sharedRing } from '#store/protocol/ring/shared-ring.ts';
-import { type Scene, scene } from './scene';
-import { type Context, cut, linksBetween, step } from './story-faults';
+import { CAUSE_SCENES } from './cause-scenes';
+import { homeReplicasOf, type Scene, scene } from './scene';
+import { cut, linksBetween, step } from './story-faults';
 
 const TWO_REGIONS = {
   nodes: ['east', 'west', 'east', 'west'].map((dc, i) => ({ id: `n${i + 1}`, dc })),
@@ -12,6 +12,7 @@ const TWO_REGIONS = {
 
 export function sceneOf(seed: number, random: RandomStream): Scene | undefined {
   if (seed % 3 === 0) return pick(random, SCENES);
+  if (seed % 5 === 2) return pick(random, CAUSE_SCENES);
   return seed % 10 === 1 ? pick(random, DELICATE_SCENES) : undefined;
 }
 
@@ -243,11 +244,6 @@ const DELICATE_SCENES: readonly Scene[] = [
     },
   ),
 ];
-
-function homeReplicasOf({ settings }: Context, key: string): readonly NodeId[] {
-  const ring = sharedRing(settings);
-  return ring.preference(ring.tokenOf(key), settings.n);
-}
 
 export const RETRYING_LOAD = {
   load: requestId('load1'),

@@ -1,13 +1,14 @@
 import type { NodeId } from '#base/ids.ts';
 import type { Answer, Lag, Load, RequestSummary, Write } from '#simulator/trace/why/answer.ts';
 import type { Diagnosis } from '#simulator/trace/why/diagnosis.ts';
-import { hasSeen, outcomeOf } from './client-history';
-import { diagnosisClaims, hadSeen, wasRepeated } from './diagnosis-checks';
+import type { Repeat } from '#simulator/trace/why/repeat.ts';
+import { hasSeen, outcomeOf, type Version } from './client-history';
+import { diagnosisClaims, hadSeen, omissionClaims, readsFirst, wasRepeated } from './diagnosis-checks';
 import { contactClaims } from './hindrance-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
 import { ancestorIds, gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
-import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf, wasMissed } from './why-row-checks';
+import { entryOf, possibleHomes, possibleNewHomes, REQUESTS, rowClaims, startOf, wasMissed } from './why-row-checks';
 
 function hasSkew(node: NodeId, m: Moment): boolean {
   const changes = m.commands('SetClock', 0).filter((change) => change.node === node);
@@ -125,7 +126,8 @@ function writeClaims(write: Write, m: Moment): Claims {
     omitsAnAncestor: !write.omitsAncestor || unseen.some(({ id }) => ancestorIds(context, m).has(id ?? '')),
     isItsWriters: write.client === undefined || write.client === attempt.received?.client,
     hadNoContext: write.isBlind === (context.length === 0),
-    hadReadNothing: !write.hadReadNothing || (context.length === 0 && lastRead?.response?.context.length === 0),
+    hadReadNothing:
+      !write.hadReadNothing || (context.length === 0 && (readsFirst(own) || lastRead?.response?.context.length === 0)),
     wasLate:
       write.isLate === (outcomeOf(attempt) === 'unknown' && (attempt.end?.at ?? created.at) < created.at) ||
       attempt.end?.at === created.at,
@@ -170,6 +172,8 @@ function summaryClaims(summary: RequestSummary, m: Moment): Claims {
           idsIn(operation?.response).includes(each.id ?? '') &&
           operation?.response?.siblings?.some(({ value }) => value === undefined),
       ),
+    areTheNewReplicas:
+      summary.newReplicas.length === 0 || possibleNewHomes(m).some((home) => areSame(home, summary.newReplicas)),
     isThatQuorum: quorum === undefined || isQuorumRight(quorum, m),
     missedIt: missed === undefined || (missed.earlier ? goesBackwards(m, missed.version) : isStale(m, missed.version)),
     missedOnlyADelete:
@@ -198,7 +202,33 @@ function rulesClaims({ members, ...settings }: Answer['rules'], m: Moment): Clai
   };
 }
 
-export type DiagnosedAnswer = Answer & { readonly diagnosis: Diagnosis | undefined };
+/** `m` is the end of the run, when the advice is followed. */
+function repeatClaims({ write, isSafe, endangered, deleted }: Repeat, m: Moment): Claims {
+  const own = m.version(write.version);
+  const hasOneWinner = m.settings.conflicts === 'last-write-wins' || m.settings.consistency === 'cp';
+  const replaces = ({ created }: Version, old: Version) =>
+    hasOneWinner
+      ? created.at >= old.created.at || created.writtenMs >= old.created.writtenMs
+      : hasSeen(created.context, old.created.dot);
+  const writtenSince = m.acknowledged
+    .filter(({ created, operation }) => created.value && created.at > write.at && operation !== own?.operation)
+    .filter(
+      (each) => m.holders(each).length > 0 && !m.versions.some((other) => other !== each && replaces(other, each)),
+    );
+
+  return {
+    adviceDestroysNothing: !isSafe || writtenSince.length === 0,
+    adviceKeepsEveryValue: endangered.length === 0 || writtenSince.every(({ id }) => idsOf(endangered).includes(id)),
+    adviceKeepsStoredValues: endangered.every((value) => m.nodes.some((node) => m.holds(node, value))),
+    adviceRemovesDeletedValues: deleted.every((value) => resurrectionClaims(value, 'lost', m).wasDeleted === true),
+  };
+}
+
+/** `repeat` decides whether a remedy may repeat a put or delete. */
+export type DiagnosedAnswer = Answer & {
+  readonly diagnosis: Diagnosis | undefined;
+  readonly repeat?: Repeat | undefined;
+};
 
 /** `end` is the end of the run, until which a write is followed if it did not succeed or is lost. */
 export function answerClaims(answer: DiagnosedAnswer, end: Moment): Claims {
@@ -216,8 +246,12 @@ export function answerClaims(answer: DiagnosedAnswer, end: Moment): Claims {
   const { siblings = [], merged } =
     (request?.op === 'get' && m.operation?.response?.request === request.request && m.operation.response) || {};
   const returned = (merged ? [merged] : siblings).flatMap(({ value }) => value?.digest ?? []);
+  const ofStaleRead = answer.staleRead && answerClaims({ ...answer.staleRead, diagnosis: undefined }, end);
   return {
     ...(request && summaryClaims(request, m)),
+    explainsTheStaleRead: Object.values(ofStaleRead ?? {}).every((claim) => claim === true),
+    ...(answer.repeat && repeatClaims(answer.repeat, end.with({ key, at: m.truth.events.at(-1)?.at ?? end.at }))),
+    ...omissionClaims(answer.diagnosis, rows, m),
     isItsKey: request === undefined || m.operation?.key === key,
     hasThoseValues: request
       ? areSame(

@@ -416,6 +416,14 @@ export function possibleHomes(m: Moment): readonly (readonly NodeId[])[] {
   return deciders.flatMap((node) => m.knowledge(node, startOf(m)).map((known) => m.homeReplicas(known)));
 }
 
+/** The key's home replicas after each ring change that a coordinator of the request knew of. */
+export function possibleNewHomes(m: Moment): readonly (readonly NodeId[])[] {
+  const starts = [...m.ownEvents('CoordinationStarted'), ...m.ownEvents('RequestRefused')];
+  return starts
+    .flatMap((start) => m.knowledge(start.node as NodeId, startOf(m)))
+    .flatMap((known) => (known.nextRing ? [m.homeReplicas({ ...known, ring: known.nextRing })] : []));
+}
+
 /** Whether the request's coordinator knew of a ring change that makes the node a home replica. */
 export function isNewOwner(node: NodeId, m: Moment): boolean {
   const starts = [...m.ownEvents('CoordinationStarted'), ...m.ownEvents('RequestRefused')];
