@@ -79,7 +79,10 @@ it('does not advise deleting siblings of which one was written after the delete'
 
 it.each([2, 3])('with W=%i, names a former member that answers from its old ring', async (w) => {
   const script = fixture('removed-node-answers');
-  const { gist, remedy, replayed, rows } = await ask(await play({ ...script, config: { ...(script.config as object), w } }), 'r3');
+  const { gist, remedy, replayed, rows } = await ask(
+    await play({ ...script, config: { ...(script.config as object), w } }),
+    'r3',
+  );
 
   expect(gist).toMatch(
     /^n3 had been removed from the ring, but restarted with its old ring, and answered from its own/,
@@ -102,7 +105,7 @@ it('counts a stopped newcomer among the new replicas, and not among the nodes', 
 
 it('names the direction of a cut', async () => {
   const { gist, faults } = await ask(await play(fixture('one-way')), 'r2');
-  expect(gist).toMatch(/one direction: n3 could send to n1 and n2, but heard nothing back.*still saw it as up/);
+  expect(gist).toMatch(/one direction: n3 could send to n1 and n2, .*still saw it as up, but it heard nothing back/);
   expect(faults).toContain('the one-way cut from n1 to n3');
 
   const cuts = ['n1', 'n2'].map((node) => ({ cut: ['n3', node], oneWay: true }));
@@ -150,31 +153,39 @@ it('gives the cause and the remedy of the stale read on which a put was based', 
   expect(note).toContain('Also read the siblings');
 });
 
-it('under traffic with four crashes, counts the nodes as the rows do, and blames no client that has read', async () => {
-  const lab = await open({});
-  const crashed = ['n1', 'n3', 'n4', 'n2'];
-  await lab.startLoad({ perSecond: 20, keys: 6, durationMs: 22_000 });
+/** Crashes four of five nodes under traffic, restarts them, and explains the failures and the siblings. */
+async function answersAfterFourCrashes(seed: number, gapMs: number) {
+  const lab = await play(validateScript({ config: {}, seed, steps: [] }));
+  await lab.startLoad({ perSecond: 24, keys: 40, failover: true, durationMs: 9 * gapMs });
   for (const act of [lab.kill, lab.start]) {
-    for (const node of crashed) {
-      await lab.runFor(2500);
+    for (const node of ['n1', 'n3', 'n4', 'n2']) {
+      await lab.runFor(gapMs);
       await act(node);
     }
   }
-  await lab.runFor(2000);
+  await lab.runFor(gapMs);
 
-  const answers = [...lab.view('requests').recent.values()]
+  return [...lab.view('requests').recent.values()]
     .filter(({ outcome, siblings = [] }) => outcome !== 'ok' || siblings.length > 1)
     .map(({ request }) => answerText(answerOf(lab, request)));
-  expect(answers.filter(({ gist }) => gist.includes('had no context'))).toEqual([]);
-  expect(answers.some(({ gist }) => gist.includes('was based on the stale get'))).toBe(true);
+}
 
-  const counted = answers.filter(({ gist }) => gist.includes('of five nodes were down'));
-  expect(counted).not.toEqual([]);
-  for (const { gist, rows } of counted) {
+it('blames an empty read, and not the generated client that wrote after it', async () => {
+  const causes = (await answersAfterFourCrashes(4, 1000)).map(({ gist }) => gist).join('\n');
+
+  expect(causes).not.toContain('had no context');
+  expect(causes).toMatch(/was based on the stale get .*, which found no value/);
+});
+
+it('counts as many stopped nodes as its rows show', async () => {
+  const counts = (await answersAfterFourCrashes(6, 2000)).flatMap(({ gist, rows }) => {
+    const [count] = /^\w+(?= of five nodes were down)/.exec(gist) ?? [];
     const down = rows.filter(({ sentences }) => sentences.some(({ text }) => text.startsWith('Down since')));
-    const count = ['Three', 'Four'][down.flatMap(({ nodes }) => nodes).length - 3];
-    expect(gist, JSON.stringify(rows)).toMatch(new RegExp(`^${count} of five`));
-  }
+    return count ? `${count} ${down.flatMap(({ nodes }) => nodes).length}` : [];
+  });
+
+  expect(counts).toContain('Four 4');
+  expect(['Two 2', 'Three 3', 'Four 4']).toEqual(expect.arrayContaining(counts));
 });
 
 it('sends a client to the side with most of the key’s replicas, although that side is smaller', async () => {

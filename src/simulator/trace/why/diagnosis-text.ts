@@ -190,8 +190,8 @@ function oneWayCutText({ nodes, sender, direction, seesSenderUp }: Diagnosis<'on
   const cut = 'A partition cut the links in one direction';
   if (direction === 'in') return `${cut}: ${sender} could hear ${others}, but its own messages were lost${also}`;
 
-  const belief = seesSenderUp ? `. That is why ${nodesText(nodes)} still saw it as up` : '';
-  return `${cut}: ${sender} could send to ${others}, but heard nothing back${belief}${also}`;
+  const belief = seesSenderUp ? `, which therefore still saw it as up` : '';
+  return `${cut}: ${sender} could send to ${others}${belief}, but it heard nothing back${also}`;
 }
 
 function formerMemberText({ nodes }: Diagnosis<'former-member'>, { request, rows }: Answer): string {

@@ -80,7 +80,7 @@ export const CAUSE_SCENES: readonly Scene[] = [
     (script, random) => {
       const [first] = homeReplicasOf(script.context, 'k1') as [NodeId];
       script.send(100, 'put', pick(random, [first, script.nodes[0]]));
-      script.apply(100 + random.integer(3, 25), 'PauseNode', first);
+      script.apply(100 + pick(random, [1, 2, random.integer(8, 20)]), 'PauseNode', first);
       script.apply(2500, 'ResumeNode', first);
     },
   ),

@@ -160,7 +160,7 @@ export function omissionClaims(diagnosis: Diagnosis | undefined, rows: readonly 
   const counted = rows.filter(({ node, isHome, dc }) => (countsAllNodes ? !m.isRemoved(node) : isHome && !dc));
 
   return {
-    namesAFormerMember: !STALE_READS.includes(diagnosis?.kind) || !respondersOf(before).some(isFormerMember),
+    namesAFormerMember: !STALE_READS.includes(diagnosis?.kind) || !respondersOf(m).some(isFormerMember),
     namesTheDirection: diagnosis?.kind !== 'partition' || !(isOneWay('in') || isOneWay('out')),
     namesAPause: !hasFailed || !SILENCES.includes(diagnosis?.kind) || !coordinatorsOf(m).slice(-1).some(wasPaused),
     countsAsTheRows:

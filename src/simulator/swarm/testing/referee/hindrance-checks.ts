@@ -155,7 +155,8 @@ export function contactClaims({ node, contact, oneWayCut }: Row, m: Moment): Cla
       [`contact: ${is}`]: endedSo(node, from, is, m),
       [`hindered: ${because}`]: because === undefined || wasHindered(node, from, because, m),
       isCutOneWay: oneWayCut === undefined || wasCutOneWay(node, from, oneWayCut.direction, m),
-      seesTheSenderUp: !oneWayCut?.seesSenderUp || m.believes(node, from, 'up'),
+      seesTheSenderUp:
+        !oneWayCut || m.believes(node, from, ...(oneWayCut.seesSenderUp ? ['up'] : ['suspected', 'down'])),
     };
 
   const isCut = because === 'cut' && (m.wasCut(from, node) || m.wasCut(node, from));
