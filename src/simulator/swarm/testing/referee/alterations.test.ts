@@ -101,5 +101,5 @@ function expectSwapsRejected(seeds: number, leastSwaps: number): void {
 it('rejects a diagnosis of another kind for the same nodes, in a sample', () => expectSwapsRejected(20, 20), 120_000);
 
 it('rejects a diagnosis of another kind for the same nodes', { tags: 'nightly', timeout: 600_000 }, () =>
-  expectSwapsRejected(200, 500),
+  expectSwapsRejected(240, 500),
 );

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { create } from '#simulator/lab/node-lab.ts';
-import { mainFact, namePeriod, quantileText } from './traffic-text';
+import { mainFact, namePeriod, quantileText } from '#simulator/trace/story/statements/traffic-text.ts';
 
 async function open() {
   const lab = await create();
