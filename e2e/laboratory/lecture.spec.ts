@@ -326,7 +326,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await showTab(page, 'Versions');
   await expect(stageView(page, 'Versions')).toContainText('tea');
   await showTab(page, 'Traffic');
-  await expect(headline).toHaveText('With no fault, all 2 requests succeeded');
+  await expect(headline).toHaveText('With no fault, both requests succeeded');
   await showTab(page, 'Merkle');
   await expect(headline).toContainText('The roots match');
   await showTab(page, 'Gossip');
