@@ -7,6 +7,7 @@ import { MAX_REQUESTS } from '#simulator/trace/projections/requests.ts';
 import { anomalyOf } from '#simulator/trace/story/anomaly-text.ts';
 import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
 import { answerLines, answerText } from '#simulator/trace/why/why-text.ts';
+import { orderedRing } from '../testing/queries';
 
 const READ = requestId('r3');
 
@@ -157,5 +158,23 @@ it('a node that crashes while a write is on its way was not down when it was wri
   expect(answerLines(answer).join('\n')).toMatch(
     /n3 .*Missed “pen” .*\(stopped before the copy was stored\). Restarted/,
   );
+  await lab.close();
+});
+
+it('names the removal that made a dead newcomer a replica (rule 33)', { tags: 'long' }, async () => {
+  const lab = await create({ ...orderedRing(5), hintedHandoff: false }, { seed: 3 });
+  await lab.put('k', 'placed', { via: 'n1' });
+  await lab.kill('n2');
+  await lab.addNode({ id: 'n6', tokens: [25] });
+  await lab.runFor(12);
+  await lab.kill('n6');
+  await lab.runFor(15_000);
+  // The second removal appoints a claimant, which cannot drop the join.
+  await Promise.all([lab.removeNode('n6'), lab.removeNode('n6')]);
+  await lab.runFor(60_000);
+
+  expect(await lab.get('k', { via: 'n1' })).toMatchObject({ outcome: 'failed' });
+  const answer = whyRequest(lab.trace, requestId('r2'));
+  expect(answer && answerLines(answer).join(' ')).toMatch(/Became\s+a\s+replica\s+without\s+its\s+data/);
   await lab.close();
 });

@@ -71,7 +71,13 @@ export type Clause = { readonly at: LabTime } & (
   | { readonly kind: 'changed'; readonly what: NodeChange }
   | { readonly kind: 'state'; readonly what: 'down' | 'paused' | 'full' | 'rebuilding' | 'old-ring' | 'reachable' }
   /** `other` is the node that it replaced, or that replaced it. */
-  | { readonly kind: 'ring'; readonly what: 'joined' | 'removed'; readonly other: NodeId | undefined }
+  | {
+      readonly kind: 'ring';
+      readonly what: 'joined' | 'removed';
+      readonly other: NodeId | undefined;
+      /** The node died while it joined, and its removal or replacement completed the join (rule 33). */
+      readonly lacksData?: boolean;
+    }
   | { readonly kind: 'peer'; readonly peer: NodeId; readonly what: PeerChange }
   | { readonly kind: 'slow-link'; readonly peer: NodeId; readonly maxMs: number; readonly loss: number }
   | {

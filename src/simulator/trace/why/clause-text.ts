@@ -115,6 +115,8 @@ export function clauseText(clause: Clause, times: readonly number[]): string {
     case 'changed':
       return `${CHANGES[clause.what]} ${at}.`;
     case 'ring':
+      if (clause.lacksData)
+        return `Became a replica without its data ${at}: the request to remove or replace it completed its join.`;
       if (clause.what === 'joined')
         return `Joined the ring${clause.other ? ` in place of ${clause.other}` : ''} ${at}.`;
       return `${clause.other ? `Replaced by ${clause.other}` : 'Removed from the ring'} ${at}.`;

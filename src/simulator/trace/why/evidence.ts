@@ -4,7 +4,7 @@ import { getOrInsert } from '#base/collections.ts';
 import type { LabTime, MessageId, NodeId, RequestId } from '#base/ids.ts';
 import { versionText } from '#store/protocol/ring/configuration.ts';
 import { covers, versionId } from '../events/causality';
-import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
+import { type Clock, type EventOf, LAB, type LabEvent, type RingChange, type SiblingSummary } from '../events/event';
 import { changesFaults, isCut } from '../facts/faults';
 import { linksBetween, skippedContact, stopOf, USUAL_DISK_MS, USUAL_LINK_MS } from '../facts/hindrances';
 import { homeReplicasOf, nextHomeReplicasOf } from '../facts/home-replicas';
@@ -200,11 +200,30 @@ export class Evidence {
       const change = event.changes.find((each) => each.kind !== 'remove' && each.member.id === node);
       if (change === undefined) continue;
 
-      const other = change.kind === 'replace' ? change.node : undefined;
       const isNews = event.node !== LAB && !this.trace.earliestView().ring.members.some(({ id }) => id === node);
-      if (isNews) this.note(node, { kind: 'ring', what: 'joined', other, at: event.at });
+      if (isNews) this.noteCompletedJoin(change, event);
       return;
     }
+  }
+
+  /** Notes the node's join if its own removal or replacement completed it. */
+  noteJoinWithoutData(node: NodeId): void {
+    const rings = this.trace.events({ kind: 'RingAdopted' });
+    if (rings.some((ring) => ring.kind === 'RingAdopted' && hasJustJoinedWithoutData(ring, node))) this.noteJoin(node);
+  }
+
+  private noteCompletedJoin(change: RingChange, { extras, at }: EventOf<'RingAdopted'>): void {
+    if (change.kind === 'remove' || change.isDropped) return;
+
+    const { id } = change.member;
+    const other = change.kind === 'replace' ? change.node : undefined;
+    this.note(id, {
+      kind: 'ring',
+      what: 'joined',
+      other,
+      ...(extras?.unfilled?.includes(id) && { lacksData: true }),
+      at,
+    });
   }
 
   private read(event: LabEvent): void {
@@ -234,10 +253,8 @@ export class Evidence {
     this.tracker.apply(event);
 
     if (isRecovery(event)) this.recoveries.set(event, this.index);
-    for (const change of event.kind === 'RingAdopted' ? this.view.ring.changes.slice(changesBefore) : []) {
-      const other = change.kind === 'replace' ? change.node : undefined;
-      if (change.kind !== 'remove') this.note(change.member.id, { kind: 'ring', what: 'joined', other, at: event.at });
-    }
+    if (event.kind === 'RingAdopted')
+      for (const change of this.view.ring.changes.slice(changesBefore)) this.noteCompletedJoin(change, event);
     if (event.kind === 'LabOpened') this.messages.clear();
     if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed' || event.kind === 'LabOpened')
       for (const [id, how] of this.deliveries)
@@ -550,4 +567,9 @@ export class Evidence {
     const distinct = new Set(states.map((state) => state.map(({ dot }) => versionId(dot)).join()));
     return distinct.size === 1 ? states[0]?.map(name) : undefined;
   }
+}
+
+function hasJustJoinedWithoutData({ changes, extras }: EventOf<'RingAdopted'>, node: NodeId): boolean {
+  const last = changes.at(-1);
+  return last?.kind !== 'remove' && last?.member.id === node && extras?.unfilled?.includes(node) === true;
 }

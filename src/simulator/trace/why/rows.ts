@@ -61,6 +61,7 @@ export function noteStanding(evidence: Evidence, home: readonly NodeId[], at: La
     if (is === 'silent') evidence.noteState(node, at);
     if (is === 'silent' && home.includes(node) && view.ring.leaving.includes(node))
       evidence.note(node, { kind: 'leaving', delay: ringWaitCause(view), at });
+    if (home.includes(node) && view.ring.leaving.includes(node)) evidence.noteJoinWithoutData(node);
 
     const removal = view.ring.removed.get(node);
     const change = view.ring.changes.find((each) => each.kind === 'replace' && each.node === node);
