@@ -46,7 +46,7 @@ it.each([
   ['replace-blocked', ['is delayed because n3 is down', 'n6 has taken its place'], /blocked/],
   [
     'lww-excuse',
-    ['present (rules 10, 26, 30): does not hold (not guaranteed: nothing repairs'],
+    ['present (rules 10, 26, 30): does not hold (not guaranteed: a replica that missed'],
     /does not hold.*timestamps/,
   ],
   ['caught-up-early', ['west lacks acknowledged writes', 'That misses “2”'], /has the surviving/],

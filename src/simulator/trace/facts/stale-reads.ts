@@ -5,7 +5,7 @@ import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { QuorumLevel } from '#store/protocol/quorum-levels.ts';
 import { covers, versionId } from '../events/causality';
 import type { FactView, RequestRecord, RequestView, VersionNode } from '../views/views';
-import { answeredInTime } from './replicas';
+import { answeredInTime, hasUntracedLoad } from './replicas';
 import { fateOfVersion, type WriteFate } from './write-fate';
 
 /** R + W ≤ N, a quorum within one datacenter, or fallbacks that counted towards the read or the write. */
@@ -41,6 +41,8 @@ export function revealsUnknownWrite({ requests }: FactView, read: RequestView, v
 
 /** Returns the fate of the version that a read which went backwards missed, if none of its responders has it. */
 export function findBackwardRead(view: FactView, read: RequestView): WriteFate | undefined {
+  if (hasUntracedLoad(view, read.key)) return undefined; // the trace does not know who holds a version
+
   const fate = read.wentBack && fateOfVersion(view, read.key, versionId(read.wentBack.dot));
   if (fate === undefined || fate.holders.length === 0) return undefined;
   return readersOf(read).some((node) => fate.holders.includes(node)) ? undefined : fate;

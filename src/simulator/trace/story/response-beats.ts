@@ -261,7 +261,10 @@ export function explainReplacement(
 
   // A value that another write has already replaced is named only if the client has seen nothing newer.
   const all = (previous.siblings ?? []).filter(({ dot }) => covers(context, dot));
-  const current = all.filter(({ dot }) => !others.some((other) => covers(other.context, dot)));
+  const outdated = all.filter(({ dot }) => others.some((other) => covers(other.context, dot)));
+  // A truncated clock can forget a value, although it covers the one that replaced it.
+  const successors = [...others, ...outdated.flatMap(({ dot }) => facts.write(key, dot) ?? [])];
+  const current = all.filter(({ dot }) => !successors.some((other) => covers(other.context, dot)));
   const isOutdated = current.length === 0;
   const seen = isOutdated ? all : current;
   const unseen = others.length > MAX_NAMED_VERSIONS ? [] : others.filter(({ value }) => value !== undefined);

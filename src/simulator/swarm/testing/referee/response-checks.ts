@@ -57,11 +57,23 @@ export function isStale(m: Moment, write?: Pick<Named, 'id'>): boolean {
   return before.some((each) => (write === undefined || each.id === write.id) && misses(read, each, m));
 }
 
+function earlierReads(m: Moment): readonly Operation[] {
+  const began = m.attempt?.received?.at ?? 0;
+  return m.operations.filter(({ op, key, endedAt }) => op === 'get' && key === m.key && endedAt <= began);
+}
+
+/** The write of a load that records only counts has no version in the trace, but a read that returns it has its dot. */
+function missesUntracedWrite(m: Moment): boolean {
+  const context = m.operation?.response?.context;
+  const dots = earlierReads(m).flatMap(({ response }) => response?.siblings?.map(({ dot }) => dot) ?? []);
+  return (
+    context !== undefined && dots.some((dot) => m.version({ id: idOf(dot) }) === undefined && !hasSeen(context, dot))
+  );
+}
+
 /** Whether the read misses a version that another read had returned before it began. */
 export function goesBackwards(m: Moment, version?: Pick<Named, 'id'>): boolean {
-  const began = m.attempt?.received?.at ?? 0;
-  const earlier = m.operations.filter(({ op, key, endedAt }) => op === 'get' && key === m.key && endedAt <= began);
-  const seen = earlier.flatMap((read) => returnedBy(read, m));
+  const seen = earlierReads(m).flatMap((read) => returnedBy(read, m));
   return seen.some((each) => (version === undefined || each.id === version.id) && misses(m.operation, each, m));
 }
 
@@ -162,7 +174,10 @@ export function labelClaims({ is, label }: { is: Anomaly['kind']; label: string 
     return { succeededAtItsCoordinator: m.ownEvents('RequestAnswered').some(({ outcome }) => outcome === 'ok') };
   const labels = {
     stale: op === 'get' && isStale(then) && 'stale',
-    backward: op === 'get' && then.versions.some((version) => goesBackwards(then, version)) && 'goes backwards',
+    backward:
+      op === 'get' &&
+      (then.versions.some((version) => goesBackwards(then, version)) || missesUntracedWrite(then)) &&
+      'goes backwards',
     resurrected:
       op === 'get' &&
       idsIn(response).some((id) => resurrectionClaims({ id, digest: undefined, text: id }, 'lost', then).wasDeleted) &&
