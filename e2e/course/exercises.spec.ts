@@ -142,8 +142,10 @@ test('Diagnosing clock skew opens with the first client, and without its answer'
   await page.goto('/#exercise=find-the-liar');
   const story = page.getByRole('region', { name: 'Story' });
   await story.getByRole('button', { name: 'Discarded write' }).first().click();
-  await expect(story).toContainText('Last-write-wins discards');
-  await expect(story).not.toContainText('behind');
+  const caption = page.locator('[data-caption]');
+  await expect(caption).toContainText('Last-write-wins discards');
+  for (const part of [story, caption]) await expect(part).not.toContainText('behind');
+  await page.getByRole('button', { name: 'Back to now' }).click();
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText('phone get');
 });

@@ -117,11 +117,14 @@ export function keyAtPlayhead(narrative: Narrative): string | undefined {
   const caption = pictured(narrative);
   if (caption === undefined || story?.following === undefined) return undefined;
 
-  const { recordedKey, choices } = story.following;
+  const { recordedKey, choices, shared } = story.following;
   const recorded = recordedKey?.(caption);
   if (recorded !== undefined) return recorded;
-  if (caption.onlyIn !== undefined || isAboutMechanism(narrative, caption, viewOf(narrative, choices).stage))
-    return undefined;
+
+  // Merkle and Storage only highlight the keys of background work. A shared run has no key of the user's to keep.
+  const isMechanism =
+    caption.onlyIn !== undefined || isAboutMechanism(narrative, caption, viewOf(narrative, choices).stage);
+  if (isMechanism && (shared === undefined || page.position === 'live')) return undefined;
 
   // The user may have typed a key since the last request, which a later caption without a key must not take back.
   const isLatest = page.position === 'live' && recordedViewOf(narrative) === undefined;

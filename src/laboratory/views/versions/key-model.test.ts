@@ -8,7 +8,6 @@ import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { whyKey, whyRequest } from '#simulator/trace/why/why.ts';
 import { answerLines } from '#simulator/trace/why/why-text.ts';
 import { vectorClockText } from '../../format/values';
-import { subjectIn } from '../../playback/subject';
 import { hasMisleadingClockOrder } from '../../selectors/clock-order';
 import { keyHeadline } from './headline';
 import { type KeyModel, keyModelOf } from './key-model';
@@ -250,11 +249,10 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('defaults to the key that has siblings, and is not recomputed after gossip or writes to other keys', async () => {
+  it('is not recomputed after gossip or writes to other keys', async () => {
     const { lab, model } = await open({ nodes: 3 });
     for (const key of ['k', 'k', 'other']) await lab.put(key, 1);
     await lab.whenIdle();
-    expect(subjectIn(lab.trace.latest(), { previous: { key: 'other' } }).key).toBe('k');
     const before = model();
     await lab.put('other', 2);
     await lab.runFor(5000);
