@@ -302,12 +302,8 @@ class CheckedRun implements Witness {
     judgeEngine({ view: lab.trace.earliestView() }, { events: () => [] });
     if (this.states.get(node) === 'down') return;
 
-    for (const traced of [undefined, view.storage.get(node)?.lastRead])
-      judgeEngine({ read: simulateRead(contents, traced) });
-    // The tables of a very large disk are not all read.
-    const tables = contents.tables.map((table) => ({ ...table, search: { unlisted: 'over-limit' as const } }));
-    const partial = { ...contents, tables };
-    if (tables.length > 0) judgeEngine({ read: simulateRead(partial, undefined) }, { contents: partial });
+    const read = simulateRead(contents, view.storage.get(node)?.lastRead);
+    if (read.tookPlace) judgeEngine({ read });
   }
 }
 
@@ -452,12 +448,19 @@ const SCENES: readonly (readonly [Parameters<typeof create>[0], (run: CheckedRun
     },
   ],
   [
-    { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512, antiEntropy: false },
+    { nodes: 1, n: 1, r: 1, w: 1, tombstoneGraceMs: 1000 },
     async (run) => {
-      await settled(run, run.lab.put('a', 'pen'.repeat(2000)));
-      while (run.events('TableWritten').length === 0) await settled(run, run.lab.put('b', 'ink'));
-      await run.lab.flipBit(n1, 'table');
-      await run.advance(100);
+      const phone = run.lab.client('phone');
+      await settled(run, phone.get('a'));
+      await run.checkStoredData(n1, 'a');
+
+      await settled(run, phone.put('a', 'pen'));
+      await settled(run, run.lab.flush(n1));
+      await settled(run, phone.get('a'));
+      await run.checkStoredData(n1, 'a');
+
+      await settled(run, phone.delete('a'));
+      await run.advance(6000);
     },
   ],
   [

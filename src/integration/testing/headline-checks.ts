@@ -257,23 +257,14 @@ export interface EngineTruth extends Witness {
 export const lastOn = <Kind extends LabEvent['kind']>(t: Witness, kind: Kind, node: NodeId) =>
   t.events(kind).findLast((event) => (event as LabEvent).node === node);
 
-/** A read that took place is compared with the engine's report, and any other with the tables' own filters. */
-function cost(headline: StorageHeadline & { kind: 'found' | 'not-found' }, t: EngineTruth): Claims {
-  const { node, tookPlace, blocks, cached } = headline;
-  if (tookPlace) {
-    const { key, tables = [] } = lastOn(t, 'ReadServed', node) ?? {};
-    return {
-      wasServed: key === t.contents.key,
-      blocks: blocks === tables.filter(({ bloom }) => bloom === 'maybe').length,
-      cached: cached === tables.filter(({ cache }) => cache === 'hit').length,
-    };
-  }
-
-  const place = headline.kind === 'found' ? headline.place : undefined;
-  const { tables } = t.contents;
-  const searched = tables.slice(0, place && tables.findIndex(({ table }) => table === place) + 1);
-  const read = searched.filter(({ search }) => search && 'outcome' in search && search.outcome !== 'filtered');
-  return { blocks: blocks === read.length, cached: cached === 0 };
+/** Compares a read's cost with the engine's report. */
+function cost({ node, blocks, cached }: StorageHeadline & { kind: 'found' | 'not-found' }, t: EngineTruth): Claims {
+  const { key, tables = [] } = lastOn(t, 'ReadServed', node) ?? {};
+  return {
+    wasServed: key === t.contents.key,
+    blocks: blocks === tables.filter(({ bloom }) => bloom === 'maybe').length,
+    cached: cached === tables.filter(({ cache }) => cache === 'hit').length,
+  };
 }
 
 export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
@@ -281,15 +272,6 @@ export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
   imported: ({ node }, t) => {
     const last = t.events('DiskImported', 'NodeStarted', 'DiskWiped').findLast(({ subject }) => subject === node);
     return { hasNotStartedSince: last?.kind === 'DiskImported' };
-  },
-  corrupt: ({ node, place }, t) => ({
-    wasDamaged: t
-      .events('BitFlipped')
-      .some(({ subject, file }) => subject === node && Number(/\d+/.exec(file)) === place),
-  }),
-  untraceable: ({ place }, { contents }) => {
-    const search = contents.tables.find(({ table }) => table === place)?.search;
-    return { wasNotRead: search !== undefined && 'unlisted' in search && search.unlisted !== 'corrupt' };
   },
   empty: (_, { hasKeys }) => ({ hasNoKey: !hasKeys }),
   down: ({ node, isEmpty }, t) => ({ isDown: t.states.get(node) === 'down', isEmpty: !isEmpty || !t.hasKeys }),
@@ -314,6 +296,10 @@ export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
     isInMemory: [memtable, immutable].some((each) =>
       each?.listing.entries.some(({ sequence }) => sequence === entry.sequence),
     ),
+  }),
+  purged: ({ entry }, { contents, replica }) => ({
+    isInMemory: contents.memtable.listing.entries.some(({ sequence }) => sequence === entry.sequence),
+    hasNoReplica: entry.key !== contents.key || replica === undefined,
   }),
   flushed: ({ node, table }, t) => ({
     isTheLatest: lastOn(t, 'TableWritten', node)?.table === table,

@@ -6,6 +6,7 @@ import { type Entry, isClientTombstone } from '#simulator/trace/headlines/read-s
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '#simulator/trace/headlines/record-text.ts';
 import { entriesText } from '#simulator/trace/headlines/storage-headline.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
+import { LABEL_CHARACTERS, labelRoom, type Values, valueLabel } from '#simulator/trace/text/value-label.ts';
 import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import type { Unlisted } from '#simulator/trace/views/views.ts';
 import { Button } from '../../components/button';
@@ -17,6 +18,7 @@ import { useHiddenParts } from '../../screen/use-screen';
 import { units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
+import type { Sibling } from '../picture/sibling-chips';
 import { valueText } from '../picture/value-text';
 import type { PlacedCard } from './storage-layout';
 import { type Card, chooseEntries, entryCount, type StoragePicture, type TableCard } from './storage-picture';
@@ -245,6 +247,18 @@ function describeRecord(entry: Entry, room: number): string | undefined {
   return entry.value.versions === 0 ? `${entry.value.bytes} B` : undefined;
 }
 
+/** A shorter label would have no room for a field's name and value. */
+const MIN_LABEL_CHARACTERS = 12;
+
+/** A JSON value that is too wide shows the fields in which it differs from the key's other entries. */
+function shortened(text: string, { value }: Sibling, others: Values, width: number): string {
+  const share = width / estimateWidth(text, ROW_FONT);
+  const hasRival = others.some((other) => other !== undefined && other.digest !== value?.digest);
+  if (share >= 1 || value?.type !== 'json' || !hasRival) return text;
+
+  return valueLabel(value, others, Math.max(MIN_LABEL_CHARACTERS, Math.floor(share * text.length)));
+}
+
 /** A value that is shortened is a button, which shows the whole. */
 function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: number }) {
   const name = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key ?? entry.key;
@@ -256,11 +270,17 @@ function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: n
 
   const line = { width: width / siblings.length - NAME_WIDTH, fontSize: ROW_FONT };
   const labels = siblings.map((sibling) => versionLabel(history, sibling, others));
-  // Captions call a long value by its version's name.
-  const nameOf = (i: number) => (hasNames && !labels[i]?.isWhole ? labels[i]?.name : undefined);
-  const values = siblings
-    .map((sibling, i) => [nameOf(i), valueText(history, sibling, line, others)].filter(Boolean).join(' '))
-    .join(' | ');
+  const textOf = (sibling: Sibling, i: number): string => {
+    const name = hasNames ? labels[i]?.name : undefined;
+    const text = valueText(history, sibling, line, others);
+    if (name !== undefined && !labels[i]?.isWhole) return `${name} ${shortened(text, sibling, others, line.width)}`;
+
+    // The story calls a long value, and any object with fields, by its version's name.
+    const isNamed = name !== undefined && labelRoom(sibling.value) > LABEL_CHARACTERS;
+    const short = shortened(text, sibling, others, line.width + NAME_WIDTH);
+    return isNamed && estimateWidth(short, ROW_FONT) <= line.width ? `${name} ${short}` : short;
+  };
+  const values = siblings.map(textOf).join(' | ');
   const fits = estimateWidth(values, ROW_FONT) <= width && versions === siblings.length;
   const text = fits || versions === 1 ? values : `${versions} siblings`;
   const label = (
@@ -268,7 +288,7 @@ function EntryValue({ entry, width }: { readonly entry: Entry; readonly width: n
       {text}
     </span>
   );
-  if (fits && labels.every(({ isWhole }) => isWhole)) return label;
+  if (fits && labels.every(({ isWhole, text }) => isWhole && values.includes(text))) return label;
 
   return (
     <Popover

@@ -62,6 +62,26 @@ export function FilterCard({ placed, table, step, isPassed, hasBits }: FilterCar
   );
 }
 
+const BIT_LOOKS = [
+  ['0', 'bg-line'],
+  ['1', 'bg-ink-2'],
+  ['tested 0', 'border-2 border-accent'],
+  ['tested 1', 'bg-accent'],
+] as const;
+
+export function BloomLegend() {
+  return (
+    <span className="whitespace-nowrap">
+      Bloom bits:
+      {BIT_LOOKS.map(([meaning, look]) => (
+        <span key={meaning}>
+          <span className={`ml-2 inline-block size-[0.75em] ${look}`} /> {meaning}
+        </span>
+      ))}
+    </span>
+  );
+}
+
 /** The approximate ratio of columns to rows in a Bloom filter's grid of bits. */
 const ASPECT = 4;
 

@@ -1,5 +1,6 @@
 // The arrows of one operation through the cards of an engine's layout.
 
+import { isClientTombstone } from '#simulator/trace/headlines/read-steps.ts';
 import type { StorageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import { type Box, boxAround, centreOf, labelPlacer } from '../picture/geometry/label-placement';
 import { clamp, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
@@ -131,7 +132,7 @@ export function arrowsOf(
       const [origin] = entering[0] ?? [];
       const fork = origin && layout.isWide ? { ...origin, x: HEADING.name - 8 } : undefined;
       const logged = cardsAt(['log']).flatMap(({ box }) => (fork ? [[fork, { ...fork, y: box.y }]] : []));
-      return named('put', [...entering, ...logged]);
+      return named(isClientTombstone(headline.entry) ? 'delete' : 'put', [...entering, ...logged]);
     }
     case 'replayed':
       return named(

@@ -1,9 +1,9 @@
 // The model of the Storage view: one node's engine, from the trace and an inspection, and its headline.
 
 import type { LabTime, NodeId } from '#base/ids.ts';
-import type { Entry, TracedRead } from '#simulator/trace/headlines/read-steps.ts';
+import type { TracedRead } from '#simulator/trace/headlines/read-steps.ts';
 import { clientKeyOfRecord } from '#simulator/trace/headlines/record-text.ts';
-import { type StorageHeadline, storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
+import { isPurge, type StorageHeadline, storageHeadline } from '#simulator/trace/headlines/storage-headline.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { StorageContents, StorageView } from '#simulator/trace/views/views.ts';
 import type { DiagramPart } from '../../guidance/parts';
@@ -128,7 +128,6 @@ export function storageStep(
   const readStep = read && { step: read.step, hasPassed: caption?.kind === 'tables-out-of-range' };
 
   // The last compaction gives way to a new request, and in the laboratory to the purge of a tombstone.
-  const isPurge = ({ key, value }: Entry) => value === undefined && clientKeyOfRecord(key) !== undefined;
   const hasPurged = !isMainDiagram && entriesOf(snapshot?.engine?.picture.memtable).some(isPurge);
   const isPast = hasPurged || read !== undefined || caption?.kind === 'request-sent';
   const isCurrent = headline?.kind === 'compacted' && headline.node === node && !isPast;

@@ -22,7 +22,7 @@ async function shown(lab: Lab, node: NodeId, key: string, follows: 'key' | 'trac
   const traced = buildStoragePicture(storage, result, true);
   const isSimulated = follows === 'key' && storage.isOpen;
   const picture = isSimulated ? { ...traced, read: simulateRead(result, storage.lastRead) } : traced;
-  const engine = { view: lab.trace.latest(), node, contents: result, read: picture.read, followsPuts: true };
+  const engine = { view: lab.trace.latest(), node, contents: result, read: traced.read, followsPuts: true };
   return { picture, headline: storageHeadlineText(storageHeadline(engine)) };
 }
 
@@ -188,15 +188,16 @@ describe('the Storage view', () => {
       await lab.put(`cart ${i}`, `In this cart are ${i} pens, a bottle of ink, and paper for letters.`);
       await lab.put(`user ${i}`, `This user has written ${i} letters and waits for the answers.`);
     }
-    expect((await shown(lab, N1, 'order 7')).headline).toBe('n1 would not find “order 7”, without a disk read');
-    expect((await shown(lab, N1, 'cart 2')).headline).toBe('n1 would find “cart 2” in SSTable 4 with 1 block read');
+    expect((await shown(lab, N1, 'cart 2')).picture.read?.tookPlace).toBe(false);
     expect((await shown(lab, N1, 'cart 2', 'traced')).picture.read).toBeUndefined();
     await lab.get('order 157');
     const { picture, headline } = await shown(lab, N1, 'order 157', 'traced');
     expect(headline).toBe('n1 did not find “order 157”: 1 false positive wasted 1 block read');
     expect(await expectEqualsDisk(lab, N1, picture, new Set())).toContain('table false-positive');
     await lab.get('cart 2');
-    expect((await shown(lab, N1, 'cart 2')).headline).toBe('n1 found “cart 2” in SSTable 4 using its block cache');
+    expect((await shown(lab, N1, 'cart 2')).headline).toBe(
+      'n1 found “cart 2” in SSTable 4 using data cached in memory',
+    );
 
     const storage = lab.view('storage').get(N1);
     const uninspected = storage && buildStoragePicture(storage, undefined, true);

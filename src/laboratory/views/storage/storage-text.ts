@@ -22,6 +22,7 @@ export const EXPLANATIONS: Partial<Readonly<Record<StorageHeadline['kind'], stri
   down: 'The write-ahead log is replayed on startup to rebuild the memtable.',
   empty: WRITE_PATH,
   contents: WRITE_PATH,
+  purged: 'This local marker hides the key’s older entries. The next full compaction drops them, and the marker too.',
   flushed: 'SSTables are sorted by record type, then key, and never modified.',
   compacted: 'Compaction keeps each key’s newest entry, unless that is a tombstone with nothing left to hide.',
 };

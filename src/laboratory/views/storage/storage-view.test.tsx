@@ -1,10 +1,10 @@
 // @module-tag long
-import { expect, it } from 'vitest';
-import { page, userEvent } from 'vitest/browser';
+import { expect, it, onTestFinished } from 'vitest';
+import { cdp, page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { MainDiagram } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { createLab, mount, textProblems } from '../../testing/mount';
+import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 import { StorageView } from './storage-view';
 
@@ -38,6 +38,63 @@ async function expectLegible(lab: ObservableLab, selectedKey: string, name: stri
   }
 }
 
+/** The test's page is a scaled frame, and a touch is given in the coordinates of the page around it. */
+async function tap(element: Element): Promise<void> {
+  await cdp().send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  onTestFinished(async () => void (await cdp().send('Emulation.setTouchEmulationEnabled', { enabled: false })));
+
+  const frame = frameElement?.getBoundingClientRect() ?? new DOMRect(0, 0, innerWidth, innerHeight);
+  const scale = frame.width / innerWidth;
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const touchPoints = [{ x: frame.x + scale * (x + width / 2), y: frame.y + scale * (y + height / 2) }];
+  await cdp().send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
+  await cdp().send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+it('names a delete, shows the field that a compaction drops, and explains a purge', async () => {
+  const lab = await createLab({ nodes: 3, tombstoneGraceMs: 3000 });
+  const phone = lab.client('phone');
+  await phone.put('user:bo', { name: 'Bo', age: 21 });
+  await phone.put('fruit', 'apple');
+  await lab.flush('n1');
+  await phone.put('user:bo', { name: 'Bo', age: 22 });
+  await phone.delete('fruit');
+  await mountLaboratory({ lab, window: [1366, 650], ui: { stage: 'storage', selectedNode: lab.config.nodes[0]?.id } });
+  await expect.element(page.getByLabelText('Operation: delete'), PATIENT).toBeVisible();
+  expect(texts('[data-place=memtable] [data-entry]')).toContain('user:bo D2 name: Bo, age: 22');
+
+  await lab.compact('n1');
+  await expect.poll(() => texts('[data-fate=dropped]').at(-1), PATIENT).toMatch(/^user:bo (D1 )?age: 21, …/);
+  await screenshot('storage-dropped-field');
+
+  await lab.runFor(10_000);
+  await expect
+    .poll(() => texts('[data-headline]'), PATIENT)
+    .toEqual(['n1 purged “fruit” by writing an engine tombstone']);
+  expect(view().textContent).toContain('The next full compaction drops them');
+  await screenshot('storage-purge');
+});
+
+it('flushes on a tap under traffic, and keeps the disk of a node that is down', async () => {
+  const lab = await createLab({ nodes: 3 });
+  await lab.startLoad({ perSecond: 20, keys: 50 });
+  await lab.runFor(1000);
+  await lab.pause();
+  await mountLaboratory({ lab, ui: { stage: 'storage', selectedNode: lab.config.nodes[0]?.id } });
+  await expect.poll(() => texts('[data-place=memtable] [data-entry]'), PATIENT).not.toEqual([]);
+  expect(textProblems(view())).toEqual([]);
+
+  await tap(button('Flush now').element());
+  await expect.poll(() => lab.commandLog().at(-1)?.command.kind).toBe('Flush');
+
+  await lab.stopLoad();
+  await lab.runFor(500);
+  await lab.kill('n1');
+  await lab.runFor(100);
+  await expect.poll(() => texts('[data-headline]'), PATIENT).toEqual(['n1 is down: only its disk remains']);
+  await expect.poll(() => texts('[data-table] [data-entry]'), PATIENT).not.toEqual([]);
+});
+
 it('flushes and compacts by keyboard, and says what became of each value', async () => {
   const lab = await createLab({ nodes: 3 });
   const phone = lab.client('phone');
@@ -51,7 +108,7 @@ it('flushes and compacts by keyboard, and says what became of each value', async
   await mountLaboratory({ lab, ui: { stage: 'storage' } });
   await press('Flush now');
   await expect.poll(() => texts('[data-table] [data-entry]'), PATIENT).toEqual(['apple red', 'mango ripe']);
-  expect(useUiStore.getState().selectedKey).toBeUndefined();
+  expect(useUiStore.getState().selectedKey).toBe('apple');
 
   await phone.put('mango', 'rotten');
   await phone.delete('apple');
@@ -84,6 +141,15 @@ it('is legible in four windows, with 1,000 keys and JSON values', { timeout: 120
 
   await phone.get('kiwi');
   await expectLegible(lab, 'kiwi', 'get', '[data-step=found]');
+  await mountLaboratory({
+    lab,
+    window: [1366, 650],
+    ui: { stage: 'storage', selectedKey: 'kiwi', showsDetails: true },
+  });
+  await expect.element(page.getByText('tested 1'), PATIENT).toBeVisible();
+  await screenshot('storage-bloom-legend');
+  useUiStore.getState().choose({ showsDetails: false });
+
   await lab.compact('n1');
   await expectLegible(lab, 'seat:14C', 'compaction', '[data-fate=dropped]');
 

@@ -37,6 +37,7 @@ import { compactionsOf } from './compaction-loader';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram, type EngineScene } from './engine-diagram';
+import { BloomLegend } from './filter-card';
 import { type EngineSnapshot, storageStep, storageSubject } from './storage-model';
 import { allListedEntries, type StoragePicture } from './storage-picture';
 import { EXPLANATIONS, graceLeftMs } from './storage-text';
@@ -114,7 +115,10 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const { snapshot, headline, scene, isLoading, isBusy } = useScene(node, omitted, mode === 'main-diagram');
   const storage = snapshot?.engine?.storage;
   const imported = storage?.imported;
-  const explanation = headline && mode !== 'brief' ? EXPLANATIONS[headline.kind] : undefined;
+  // Nothing else in a brief view says what an engine tombstone is.
+  const isExplained = mode !== 'brief' || headline?.kind === 'purged';
+  const explanation = headline && isExplained ? EXPLANATIONS[headline.kind] : undefined;
+  const hasBits = mode === 'detailed' && scene?.picture.read?.steps.some(({ bloom }) => bloom !== undefined);
 
   const [isPlaying, onPlaying] = useState(false);
   const headlineText = isPlaying ? operationInProgressText : storageHeadlineText;
@@ -142,7 +146,11 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       detail={
         imported
           ? `Imported: ${countOf(imported.records, 'record')} in ${countOf(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
-          : explanation && <GlossaryText text={explanation} />
+          : explanation && (
+              <>
+                <GlossaryText text={explanation} /> {hasBits && <BloomLegend />}
+              </>
+            )
       }
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
       controls={<NodeTiles {...{ node, nodes, replicas }} />}

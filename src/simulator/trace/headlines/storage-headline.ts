@@ -1,4 +1,4 @@
-// The Storage view's headline: the get, put, flush, compaction or replay that a node's engine did last.
+// The Storage view's headline: the get, put, purge, flush, compaction or replay that a node's engine did last.
 
 import { assertUnreachable } from '#base/assert.ts';
 import type { NodeId } from '#base/ids.ts';
@@ -11,8 +11,6 @@ import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from './record-text';
 interface ReadCost {
   /** The key as it is shown. */
   readonly name: string;
-  /** False for the path that a read would take. */
-  readonly tookPlace: boolean;
   /** The data blocks that the read searched, and how many of them came from the block cache. */
   readonly blocks: number;
   readonly cached: number;
@@ -23,8 +21,7 @@ export type StorageHeadline = { readonly node: NodeId } & (
   | { readonly kind: 'down'; readonly isEmpty: boolean }
   | ({ readonly kind: 'found'; readonly place: ReadStep['place']; readonly isDeleted: boolean } & ReadCost)
   | ({ readonly kind: 'not-found'; readonly falsePositives: number } & ReadCost)
-  | { readonly kind: 'corrupt' | 'untraceable'; readonly name: string; readonly place: ReadStep['place'] }
-  | { readonly kind: 'put'; readonly name: string; readonly entry: Entry }
+  | { readonly kind: 'put' | 'purged'; readonly name: string; readonly entry: Entry }
   | { readonly kind: 'flushed'; readonly table: number }
   | { readonly kind: 'compacting'; readonly inputs: number; readonly level: number }
   /** `dropped` counts clients' entries. The trace cannot tell them from metadata, so only the inputs' listings give it. */
@@ -42,13 +39,16 @@ export interface Engine {
   readonly node: NodeId;
   /** Undefined if the engine could not be inspected. */
   readonly contents: StorageContents | undefined;
-  /** The read on display. */
+  /** The read on display. REQUIRES: it took place. */
   readonly read: FollowedRead | undefined;
   /** If false, the last flush or compaction stays the subject while puts follow it. */
   readonly followsPuts: boolean;
 }
 
 export const isClientRecord = ({ key }: Pick<Entry, 'key'>): boolean => /^[dh]\//.test(key);
+
+/** Whether the entry is the engine tombstone of a client's key. */
+export const isPurge = ({ key, value }: Entry): boolean => value === undefined && clientKeyOfRecord(key) !== undefined;
 
 export function storageHeadline({ view, node, contents, read, followsPuts }: Engine): StorageHeadline {
   const storage = view.storage.get(node);
@@ -67,9 +67,12 @@ export function storageHeadline({ view, node, contents, read, followsPuts }: Eng
 
   const change = latestChange(node, storage, own?.since ?? 0);
   // A put that caused the flush or compaction was accepted before it.
-  const entry = followsPuts ? lastPut(contents) : undefined;
-  if (entry !== undefined && (change === undefined || acceptedAt(view, entry) > change.at))
+  const entry = followsPuts ? lastWrite(contents) : undefined;
+  if (entry?.value !== undefined && (change === undefined || acceptedAt(view, entry) > change.at))
     return { node, kind: 'put', name: nameOf(entry.key), entry };
+  // A flush starts a new log, so a purge in the log is later. A replay may have brought back an earlier one.
+  if (entry !== undefined && isPurge(entry) && change?.headline.kind !== 'replayed')
+    return { node, kind: 'purged', name: nameOf(entry.key), entry };
   if (change !== undefined) return change.headline;
 
   const listing = contents?.memtable.listing;
@@ -92,11 +95,10 @@ function latestChange(node: NodeId, { lastFlush, lastMerge, isReplayed }: Storag
   return changes.sort((a, b) => a.at - b.at).at(-1);
 }
 
-/** The last value or hint in the log of the current memtable. */
-function lastPut(contents: StorageContents | undefined): Entry | undefined {
+/** The last entry of a key or a hint in the log of the current memtable. */
+function lastWrite(contents: StorageContents | undefined): Entry | undefined {
   const [log] = contents === undefined || 'unlisted' in contents.logs ? [] : contents.logs;
-  const entry = log?.listing.entries.findLast(isClientRecord);
-  return entry?.value === undefined ? undefined : entry;
+  return log?.listing.entries.findLast(isClientRecord);
 }
 
 function acceptedAt({ versions }: ClusterView, { key: record, value }: Entry): number {
@@ -105,15 +107,13 @@ function acceptedAt({ versions }: ClusterView, { key: record, value }: Entry): n
   return Math.max(0, ...(times ?? []));
 }
 
-function readHeadline(node: NodeId, name: string, { tookPlace, steps, isDeleted }: FollowedRead): StorageHeadline {
+function readHeadline(node: NodeId, name: string, { steps, isDeleted }: FollowedRead): StorageHeadline {
   const searched = steps.filter(({ outcome, block }) => block !== undefined && outcome !== 'filtered');
   const cached = searched.filter(({ cache }) => cache === 'hit').length;
-  const cost = { node, name, tookPlace, blocks: searched.length, cached };
+  const cost = { node, name, blocks: searched.length, cached };
 
   const { outcome, place = 'memtable' } = steps.at(-1) ?? {};
   if (outcome === 'found') return { ...cost, kind: 'found', place, isDeleted };
-  if (outcome === 'corrupt') return { node, kind: 'corrupt', name, place };
-  if (outcome === 'over-limit' || outcome === 'unreadable') return { node, kind: 'untraceable', name, place };
 
   const falsePositives = steps.filter((step) => step.outcome === 'false-positive').length;
   return { ...cost, kind: 'not-found', falsePositives };
@@ -125,10 +125,10 @@ export const entriesText = (count: number, adjective = ''): string =>
 export const readLocationText = (place: ReadStep['place']): string =>
   typeof place === 'number' ? `SSTable ${place}` : place === 'memtable' ? 'the memtable' : 'the immutable memtable';
 
-function costText({ tookPlace, blocks, cached }: ReadCost): string {
+function costText({ blocks, cached }: ReadCost): string {
   if (blocks === 0) return 'without a disk read';
-  if (blocks === cached) return 'using its block cache';
-  return `with ${countOf(blocks - cached, tookPlace ? 'disk read' : 'block read')}`;
+  if (blocks === cached) return 'using data cached in memory';
+  return `with ${countOf(blocks - cached, 'disk read')}`;
 }
 
 /** The headline while the picture is still playing the operation. It does not give away the result. */
@@ -153,24 +153,21 @@ export function storageHeadlineText(headline: StorageHeadline): string {
       return `${node} rebuilt its memtable from the write-ahead log`;
 
     case 'found': {
-      const { name, tookPlace, isDeleted, place } = headline;
+      const { name, isDeleted, place } = headline;
       const what = `${isDeleted ? 'a tombstone for ' : ''}“${name}”`;
-      return `${node} ${tookPlace ? 'found' : 'would find'} ${what} in ${readLocationText(place)} ${costText(headline)}`;
+      return `${node} found ${what} in ${readLocationText(place)} ${costText(headline)}`;
     }
     case 'not-found': {
-      const { name, tookPlace, falsePositives } = headline;
-      const verdict = `${node} ${tookPlace ? 'did not find' : 'would not find'} “${name}”`;
+      const { name, falsePositives } = headline;
+      const verdict = `${node} did not find “${name}”`;
       if (falsePositives === 0) return `${verdict}, ${costText(headline)}`;
-      const wasted = `${countOf(falsePositives, 'false positive')} ${tookPlace ? 'wasted' : 'would waste'}`;
-      return `${verdict}: ${wasted} ${countOf(falsePositives, 'block read')}`;
+      return `${verdict}: ${countOf(falsePositives, 'false positive')} wasted ${countOf(falsePositives, 'block read')}`;
     }
-    case 'corrupt':
-      return `A read of “${headline.name}” on ${node} would fail: ${readLocationText(headline.place)} is corrupt`;
-    case 'untraceable':
-      return `A read of “${headline.name}” on ${node} cannot be traced beyond ${readLocationText(headline.place)}`;
 
     case 'put':
       return `${node} wrote ${isClientTombstone(headline.entry) ? 'a tombstone for ' : ''}“${headline.name}” to its log, then to its memtable`;
+    case 'purged':
+      return `${node} purged “${headline.name}” by writing an engine tombstone`;
     case 'flushed':
       return `${node} flushed its memtable to SSTable ${headline.table}`;
     case 'compacting':
