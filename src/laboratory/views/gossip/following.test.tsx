@@ -33,7 +33,9 @@ async function openGossip(config: ConfigInput = {}, { ui, window = [1366, 650] }
 
 it('follows a clicked counter from table to table, and then the next heartbeat', async () => {
   const lab = await openGossip();
-  await expect.element(page.getByText('Click a counter to follow').first()).toBeVisible();
+  await expect
+    .element(page.getByText('Click a counter to follow that heartbeat, or a link to cut it').first())
+    .toBeVisible();
   await expect.element(counter('n3', 'n3')).toHaveAccessibleName(/heartbeat 3$/);
   await counter('n3', 'n3').click();
   await expect.poll(headline).toBe('Heartbeat 3 of n3 is only in its own table');

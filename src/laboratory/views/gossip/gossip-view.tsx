@@ -30,7 +30,7 @@ import { useNarration } from '../../context/use-narration';
 import { durationText } from '../../format/numbers';
 import type { DiagramPart } from '../../guidance/parts';
 import type { ShownView } from '../../playback/view-source';
-import { useScreen, useShows } from '../../screen/use-screen';
+import { useAllows, useScreen, useShows } from '../../screen/use-screen';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
 import { CrashButton } from '../common/crash-button';
@@ -120,6 +120,7 @@ const GossipPicture = memo(function GossipPicture({ moment, mode, omitted, hasCa
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const captions = useNarration((story) => story.beats);
   const canFollow = useNarration((story) => story.isNarrated) && !isGuided && !isLargeCluster(moment.nodes.length);
+  const canCut = useAllows('cut') && moment.nodes.length <= MAX_TABLE_COLUMNS;
   const model = gossipModel(moment, {
     entry,
     rounds: hasCards ? rounds : 'none',
@@ -152,7 +153,7 @@ const GossipPicture = memo(function GossipPicture({ moment, mode, omitted, hasCa
   const invitation = canFollow ? (
     <b className="text-accent">
       <MousePointerClick aria-hidden size="1.15em" className="inline align-[-0.2em]" /> Click a counter to follow that
-      heartbeat.
+      heartbeat{canCut && ', or a link to cut it'}.
     </b>
   ) : (
     'Numbers: heartbeat counters.'

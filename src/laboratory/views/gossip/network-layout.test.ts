@@ -3,7 +3,15 @@ import { nodeId } from '#base/ids.ts';
 import { randomStream } from '#base/random.ts';
 import { isBoxInside } from '../picture/geometry/label-placement';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
-import { layOutGossip } from './network-layout';
+import { arrowPath, layOutGossip, linkPath, MIN_ARROW_LENGTH } from './network-layout';
+
+it('draws an arc between two cards that are too close for an arrow', () => {
+  const [n2, n3] = [nodeId('n2'), nodeId('n3')];
+  const layout = layOutGossip(['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), [], { width: 1040, height: 420 });
+
+  expect(linkPath(layout, n3, n2)?.length).toBeLessThan(MIN_ARROW_LENGTH);
+  expect(arrowPath(layout, n3, n2)?.length).toBeGreaterThan(MIN_ARROW_LENGTH);
+});
 
 it('gives every node a card on its side of a partition, without overlap or clipping', { tags: 'long' }, () => {
   const random = randomStream(1, 'gossip layout');

@@ -109,10 +109,45 @@ export function linkPath({ cards, width, height }: GossipLayout, from: NodeId, t
   return detours[covered.indexOf(Math.min(...covered))];
 }
 
+/** A shorter arrow is little more than its head, which a label would hide. */
+export const MIN_ARROW_LENGTH = 60;
+/** How far beyond the cards an arc's control point is, and the room that its middle needs for a label. */
+const ARC = { reach: 70, clearance: 13 };
+
+/** Returns the link's path. Between two close cards, returns an arc from side to side instead, if one has room. */
+export function arrowPath(layout: GossipLayout, from: NodeId, to: NodeId): LinkPath | undefined {
+  const link = linkPath(layout, from, to);
+  const a = layout.cards.get(from);
+  const b = layout.cards.get(to);
+  if (link === undefined || a === undefined || b === undefined || link.length >= MIN_ARROW_LENGTH) return link;
+
+  const isStacked = bottomOf(a) <= b.y || bottomOf(b) <= a.y;
+  const axis = isStacked ? 'x' : 'y';
+  const arcs = [-1, 1].map((side) => {
+    const onSide = (box: Box): Point => {
+      const centre = centreOf(box);
+      return { ...centre, [axis]: centre[axis] + side * ((isStacked ? box.width : box.height) / 2 + 3) };
+    };
+    const [start, end] = [onSide(a), onSide(b)];
+    const reach = side * (Math.max(side * start[axis], side * end[axis]) + ARC.reach);
+    return pathFrom(start, end, { ...interpolatePoint(start, end, 0.5), [axis]: reach });
+  });
+
+  const isClear = (point: Point, margin: number) =>
+    Math.min(point.x, point.y, layout.width - point.x, layout.height - point.y) > margin &&
+    [...layout.cards.values()].every((card) => distanceToBox(card, point) > margin);
+  const hasRoom = ({ at }: LinkPath) =>
+    isClear(at(0.5), ARC.clearance) && DETOUR_SAMPLES.every((share) => isClear(at(share), 0));
+  return arcs.find(hasRoom) ?? link;
+}
+
 function pathBetween(a: Box, b: Box, bend: Point | undefined): LinkPath {
   const control = bend ?? interpolatePoint(centreOf(a), centreOf(b), 0.5);
-  const start = edgeTowards(a, control);
-  const end = edgeTowards(b, control);
+  return pathFrom(edgeTowards(a, control), edgeTowards(b, control), bend);
+}
+
+function pathFrom(start: Point, end: Point, bend: Point | undefined): LinkPath {
+  const control = bend ?? interpolatePoint(start, end, 0.5);
   return {
     d: bend ? `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}` : pathThrough([start, end]),
     length: distance(start, end),

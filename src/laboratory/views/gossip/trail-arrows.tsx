@@ -3,7 +3,7 @@
 import type { HeartbeatTrail } from '#simulator/trace/facts/heartbeat-trail.ts';
 import { boxAround, insetBox, labelPlacer } from '../picture/geometry/label-placement';
 import { Arrow, inBox, Lines } from '../picture/picture';
-import { type GossipLayout, type LinkPath, linkPath } from './network-layout';
+import { arrowPath, type GossipLayout, type LinkPath, linkPath, MIN_ARROW_LENGTH } from './network-layout';
 
 const BADGE = 24;
 const LOST_WIDTH = 64;
@@ -13,8 +13,6 @@ const CARD_PADDING = 5;
 const RESTS = [0, -24, 24].flatMap((shift) =>
   [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1].map((share) => ({ share, shift })),
 );
-/** On a shorter arrow, a number would hide the head. */
-const MIN_LABELLED_LENGTH = 60;
 /** Where the link has its cross. */
 const CUT_SHARE = 0.4;
 
@@ -29,10 +27,10 @@ export function TrailArrows({ trail, layout }: { readonly trail: HeartbeatTrail;
   });
 
   const arrows = trail.hops.flatMap((hop) => {
-    const path = linkPath(layout, hop.from, hop.to);
+    const path = arrowPath(layout, hop.from, hop.to);
     if (path === undefined) return [];
 
-    const rests = RESTS.filter(({ shift }) => shift !== 0 || path.length >= MIN_LABELLED_LENGTH);
+    const rests = RESTS.filter(({ shift }) => shift !== 0 || path.length >= MIN_ARROW_LENGTH);
     const boxes = rests.map(({ share, shift }) => boxAround(besideLink(path, share, shift), BADGE, BADGE));
     return { ...hop, path, box: place(boxes) ?? boxes[0], isLatest: hop === trail.hops.at(-1) };
   });
