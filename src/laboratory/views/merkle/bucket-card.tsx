@@ -2,7 +2,7 @@
 import { countOf } from '#base/text/count-of.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
 import { inBox, units } from '../picture/picture';
-import { FONT, fitText } from '../picture/picture-layout';
+import { estimateWidth, FONT, fitText } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
 import { CARD, type MerkleLayout, type PlacedCard } from './merkle-layout';
 import {
@@ -22,6 +22,7 @@ interface BucketCardProps {
   readonly layout: MerkleLayout;
   readonly card: PlacedCard;
   readonly markedKey: string | undefined;
+  readonly isDeleted: ((key: string) => boolean) | undefined;
   readonly hasHashes: boolean;
   readonly onSelectKey: ((key: string) => void) | undefined;
 }
@@ -29,7 +30,7 @@ interface BucketCardProps {
 /** A narrower card has only short words. */
 const MIN_WORDY_WIDTH = 125;
 
-export function BucketCard({ scene, layout, card: { node, box }, markedKey, ...rest }: BucketCardProps) {
+export function BucketCard({ scene, layout, card: { node, box }, markedKey, isDeleted, ...rest }: BucketCardProps) {
   const { id } = node;
   const { headingLines, keyLines } = layout;
   const [bucket, end] = bucketsUnder(id, scene.depth);
@@ -87,6 +88,7 @@ export function BucketCard({ scene, layout, card: { node, box }, markedKey, ...r
               differs={row.differs && isCompared}
               isSecret={row.differs && !isCompared}
               isMarked={row.key === markedKey}
+              isTombstone={!row.differs && isDeleted?.(row.key) === true}
               width={box.width}
             />
           ))}
@@ -112,18 +114,21 @@ interface KeyRowProps extends Pick<BucketCardProps, 'hasHashes' | 'onSelectKey'>
   /** Set if the key differs, but the picture must not say so yet. It then shows only the first replica's hash. */
   readonly isSecret: boolean;
   readonly isMarked: boolean;
+  readonly isTombstone: boolean;
   readonly width: number;
 }
 
-/** The widths of one hash, of two, of a sign, and of the least that a key's name needs. */
-const ROW = { frame: 24, hash: 42, hashes: 96, sign: 16, name: 66 };
+/** The widths of one hash, of two, of a sign, of the least that a key's name needs, and of the word “tombstone”. */
+const ROW = { frame: 24, hash: 42, hashes: 96, sign: 16, name: 66, tombstone: 84 };
 
-function KeyRow({ row: { key, hashes }, differs, isSecret, isMarked, width, hasHashes, onSelectKey }: KeyRowProps) {
+function KeyRow({ row: { key, hashes }, ...props }: KeyRowProps) {
+  const { differs, isSecret, isMarked, isTombstone, width, hasHashes, onSelectKey } = props;
   const [mine, theirs] = shortHashes(hashes);
   const hashWidth = differs ? ROW.hashes : ROW.hash;
   const showsHashes = hasHashes && width >= ROW.frame + ROW.name + hashWidth;
   const room = width - ROW.frame - (showsHashes ? hashWidth : Number(differs) * ROW.sign);
   const name = fitText((characters) => truncateMiddle(key, characters), room, FONT.small);
+  const hasWord = estimateWidth(name, FONT.small) + ROW.tombstone <= room;
   const marked = isMarked ? 'border-accent bg-accent-soft' : 'border-transparent';
   const Row = onSelectKey === undefined ? 'div' : 'button';
 
@@ -138,9 +143,13 @@ function KeyRow({ row: { key, hashes }, differs, isSecret, isMarked, width, hasH
         className={`flex min-h-0! w-full min-w-0! items-center justify-between gap-1 rounded-md border px-1.25 ${differs ? 'border-warn bg-warn-soft' : marked}`}
         onClick={onSelectKey && (() => onSelectKey(key))}
       >
-        <span translate="no" className={differs || isMarked ? 'font-semibold' : ''}>
+        <span
+          translate="no"
+          className={`${differs || isMarked ? 'font-semibold' : ''} ${isTombstone ? 'line-through' : ''}`}
+        >
           {name}
         </span>{' '}
+        {isTombstone && <i className={hasWord ? 'mr-auto text-ink-2' : 'sr-only'}>tombstone </i>}
         <span
           translate="no"
           className={`flex items-center gap-0.75 font-mono tracking-tighter ${differs ? '' : 'text-ink-2'}`}

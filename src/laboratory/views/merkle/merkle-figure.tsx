@@ -70,7 +70,15 @@ export function MerkleFigure() {
       isLoading={pending}
     >
       {(room) =>
-        hasTree && <SmallTree {...{ tree, room }} focus={shown.bucket} markedKey={shown.markedKey} isStill={isBusy} />
+        hasTree && (
+          <SmallTree
+            {...{ tree, room }}
+            focus={shown.bucket}
+            markedKey={shown.markedKey}
+            isDeleted={shown.isDeleted}
+            isStill={isBusy}
+          />
+        )
       }
     </FigureFrame>
   );
@@ -80,6 +88,7 @@ interface SmallTreeProps {
   readonly tree: ShownTree;
   readonly focus?: number | undefined;
   readonly markedKey?: string | undefined;
+  readonly isDeleted?: ShownMerkle['isDeleted'];
   readonly status?: string;
   readonly isStill?: boolean;
   readonly room: FigureRoom;

@@ -91,6 +91,15 @@ describe('the Merkle layout', () => {
     expect(cards.map(({ node }) => node.id - 64)).toEqual([9, 12, 60]);
   });
 
+  it('draws the empty halves beside the path to a single bucket, each on its side', () => {
+    const { stubs } = layOut(sparseScene(64, [0b110111]));
+    expect(stubs.map(({ halves, box, beside }) => `${halves} ${box.x < beside.box.x ? 'left' : 'right'}`)).toEqual([
+      '1 left',
+      '4 left',
+      '1 right',
+    ]);
+  });
+
   it('shows in a chain the level that a round has reached', () => {
     const whole = sparseScene(64, [9]);
     const [, chain = { id: 0, last: 0 }] = layOut(whole).nodes;
@@ -117,7 +126,7 @@ describe('the Merkle layout', () => {
         cards.map(({ node }) => node.id),
         `trial ${trial}`,
       ).toContain(buckets + focus);
-      const boxes = [...nodes, ...cards].map(({ box }) => box);
+      const boxes = [...nodes, ...cards, ...layout.stubs].map(({ box }) => box);
       expect(layoutProblems(layout, boxes), `trial ${trial}`).toEqual([]);
     }
   });

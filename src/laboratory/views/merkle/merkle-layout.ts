@@ -3,10 +3,10 @@
 
 import { sum } from 'd3';
 import type { Size } from '../../browser/use-size';
-import { type Box, boxAround } from '../picture/geometry/label-placement';
+import { type Box, boxAround, centreOf } from '../picture/geometry/label-placement';
 import { clamp } from '../picture/geometry/ring-geometry';
 import type { PictureLayout } from '../picture/picture-layout';
-import { type Branch, drawnTree, leavesOf, SMALL_DEPTH } from './drawn-tree';
+import { type Branch, chainOf, drawnTree, leavesOf, SMALL_DEPTH } from './drawn-tree';
 import { levelOf, type TreeScene } from './merkle-scene';
 
 /**
@@ -31,12 +31,21 @@ export interface PlacedCard {
   readonly box: Box;
 }
 
+/** Stands for the empty halves on one side of a node or a chain. It is in the row of the only child, `beside`. */
+export interface PlacedStub {
+  readonly parent: PlacedNode;
+  readonly beside: PlacedNode;
+  readonly halves: number;
+  readonly box: Box;
+}
+
 export interface MerkleLayout extends PictureLayout {
   /** In reading order: each node comes before its subtrees. */
   readonly nodes: readonly PlacedNode[];
   /** The y of the buckets' lower edges. */
   readonly base: number;
   readonly cards: readonly PlacedCard[];
+  readonly stubs: readonly PlacedStub[];
   /** The lines of each card's heading, and those that it has for keys. */
   readonly headingLines: number;
   readonly keyLines: number;
@@ -142,7 +151,28 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
 
   const hidesFewKeys = keyLines < keys && keys <= KEY_LINES.few && scene.depth <= SMALL_DEPTH;
   const isCrowded = hidesFewKeys || (hasHashes && !withHashes.includes(shape));
-  return { nodes, base, cards, headingLines, keyLines, isCrowded, width: room.width, height: base + below };
+  const stubs = mustFit ? [] : nodes.flatMap((node) => stubsBeside(node, nodes, room.width));
+  return { nodes, base, cards, stubs, headingLines, keyLines, isCrowded, width: room.width, height: base + below };
+}
+
+const STUB = { width: 70, height: 20, leastGap: 4, mostGap: 70 };
+
+/** Only a node that has its row to itself has room for the empty halves above it. */
+function stubsBeside(beside: PlacedNode, nodes: readonly PlacedNode[], width: number): readonly PlacedStub[] {
+  const { parent, box } = beside;
+  const { x, y } = centreOf(box);
+  const isAlone = nodes.every((other) => other === beside || Math.abs(centreOf(other.box).y - y) > STUB.height);
+  const isOnlyChild = nodes.every((other) => other === beside || other.parent !== parent);
+  const gap = Math.min(STUB.mostGap, Math.min(x, width - x) - box.width / 2 - STUB.width);
+  if (parent === undefined || !isAlone || !isOnlyChild || gap < STUB.leastGap) return [];
+
+  // An odd node is a right child, so the half on its left is empty.
+  const path = [...chainOf(parent).slice(1), beside.id];
+  return [-1, 1].flatMap((side) => {
+    const halves = path.filter((id) => (id % 2 === 1 ? -1 : 1) === side).length;
+    const centre = { x: x + side * (box.width / 2 + gap + STUB.width / 2), y };
+    return halves === 0 ? [] : { parent, beside, halves, box: boxAround(centre, STUB.width, STUB.height) };
+  });
 }
 
 /** A folded subtree gets at least this much height for its faint branches. */

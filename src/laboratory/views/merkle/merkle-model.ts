@@ -9,7 +9,7 @@ import type { ClusterView, MerkleRoundView } from '#simulator/trace/views/views.
 import { findRound, latestRepair, roundAtStep, runningRound } from '../../selectors/subject';
 import { type MerkleChoice, NOW } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
-import { findKeyRepair, type KeyRepair } from './key-repair';
+import { findKeyRepair, heldBy, type KeyRepair } from './key-repair';
 import { bucketOfKey, differsAt, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
 
 /** The differing key at the end of the lit path. */
@@ -45,6 +45,8 @@ export interface MerkleModel {
   /** The key that stands out: the found one, or else the selected one. */
   readonly markedKey: string | undefined;
   readonly found: FoundKey | undefined;
+  /** Whether both replicas have only a tombstone of the key. */
+  readonly isDeleted: (key: string) => boolean;
   /** A bucket that differs or was repaired, or else the selected key's. */
   readonly bucket: number | undefined;
   /** The value that `moving` moves, and whether that has arrived. */
@@ -160,9 +162,19 @@ export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: Ins
     isStored,
     overtakenBy: transfer && overtakenBy,
     found,
+    isDeleted: (listed) => scene?.pair.every((node) => holdsTombstone(view, listed, node, round)) ?? false,
     markedKey: round === undefined ? key : found?.key,
     lastRound,
   };
+}
+
+/** A round shows the replicas as it found them, and so without a later delete. */
+function holdsTombstone(view: ClusterView, key: string, node: NodeId, round: MerkleRoundView | undefined): boolean {
+  const since = view.versions.get(key)?.holders.get(node)?.since;
+  if (since === undefined || (round !== undefined && since > round.startedAt)) return false;
+
+  const held = heldBy(view, key, node);
+  return held.length > 0 && held.every(({ value }) => value === undefined);
 }
 
 function foundKey(comparison: MerkleComparison | undefined, bucket: number, transfer: KeyRepair | undefined) {

@@ -39,7 +39,7 @@ const MIN_TREE_HEIGHT = 190;
 export function MerklePicture(props: MerklePictureProps) {
   const { shown, tree, opened, cost, listsDifferences, guide, room, onOpen, onSelectKey } = props;
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { round, comparison, progress, overtakenBy, markedKey } = shown;
+  const { round, comparison, progress, overtakenBy, markedKey, isDeleted } = shown;
   const { scene, outline, hasHashes, hasKeys, hasClocks } = tree;
   const focus = opened ?? shown.bucket;
   const found = hasKeys ? shown.found : undefined;
@@ -78,7 +78,7 @@ export function MerklePicture(props: MerklePictureProps) {
         )}
         {/* A saved picture leaves out the siblings that follow a tree. */}
         <div>
-          <MerkleTree {...{ scene, focus, markedKey, hasHashes, onOpen, onSelectKey }} layout={drawing} />
+          <MerkleTree {...{ scene, focus, markedKey, isDeleted, hasHashes, onOpen, onSelectKey }} layout={drawing} />
         </div>
         {found !== undefined ? (
           <KeyPanel {...{ found, progress, overtakenBy, hasClocks, width }} pair={scene.pair} style={inBox(panelBox)} />

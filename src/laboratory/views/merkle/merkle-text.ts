@@ -38,7 +38,7 @@ export const rangeReplicasText = (range: string): string => replicasOfRange(rang
 /** Says how a tree is made, and why it lacks the keys of the other `ranges` that hold some. */
 export function rangeText(range: string, ranges: number): string {
   if (ranges === 1) return 'A key’s hash goes into its bucket’s, and each hash above is made from the two below it.';
-  return `This tree has only the keys that are stored on ${rangeReplicasText(range)}. The rest are in ${countOf(ranges - 1, 'other tree')}.`;
+  return `Each set of replicas has its own tree. This one is for ${rangeReplicasText(range)}; other keys are in ${numberText(ranges - 1)} more.`;
 }
 
 /** Abbreviates two hashes to four digits each: the first four, unless those would hide a difference. */
@@ -57,11 +57,12 @@ export function whyRoundCannotRun(view: ClusterView, [a, b]: readonly [NodeId, N
 }
 
 /** Says what the step that a round has reached compares, or what the whole round has sent. */
-export function roundDetail(round: MerkleRoundView): string {
+export function roundDetail(round: MerkleRoundView, isStored: boolean): string {
   const { outcome, levels, bucketsListed } = round;
   if (outcome === 'exchanged') return sentText(round);
   if (outcome !== 'running')
     return `That round exchanged these hashes for the range on ${rangeReplicasText(round.range)}.`;
+  if (isStored) return 'The tree still shows the hashes that were compared, before the repair.';
   if (bucketsListed.length > 0) return 'The hashes of the bucket’s keys show which differ. Only those keys are sent.';
 
   const hashes = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
@@ -142,6 +143,8 @@ export function leafStatus(scene: TreeScene, id: number, isWordy: boolean): { te
   if (isAboveRepair(scene, id)) return { text: 'repaired', state: 'matches' };
 
   if (state === 'differs') {
+    if (scene.isBeforeRepair) return { text: isWordy ? 'before repair' : 'differed', state };
+
     const isListed = isBucket && round?.listed.includes(id - 2 ** depth);
     return { text: isListed && isWordy ? 'hashes sent' : 'differs', state };
   }

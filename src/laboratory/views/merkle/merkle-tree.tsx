@@ -33,6 +33,7 @@ interface MerkleTreeProps {
   readonly focus?: number | undefined;
   /** The key that stands out, together with the path from its bucket to the root. */
   readonly markedKey?: string | undefined;
+  readonly isDeleted?: ((key: string) => boolean) | undefined;
   readonly hasHashes?: boolean;
   /** Takes the place of the root hashes. */
   readonly status?: string;
@@ -42,7 +43,7 @@ interface MerkleTreeProps {
 }
 
 export function MerkleTree(props: MerkleTreeProps) {
-  const { scene, layout, focus, markedKey, hasHashes = true, status, onOpen, onSelectKey } = props;
+  const { scene, layout, focus, markedKey, isDeleted, hasHashes = true, status, onOpen, onSelectKey } = props;
   const nodes = withoutHidden(scene, layout.nodes);
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
@@ -75,6 +76,19 @@ export function MerkleTree(props: MerkleTreeProps) {
       <Lines size={layout}>
         <TreeBranches {...{ scene, layout, keyBucket }} />
       </Lines>
+      {layout.stubs
+        .filter(({ beside }) => nodes.includes(beside))
+        .map(({ box, halves }) => (
+          <div
+            key={`${box.x} ${box.y}`}
+            aria-hidden
+            data-stub=""
+            style={inBox(box)}
+            className="flex items-center justify-center rounded-full border border-line-strong bg-panel text-xs text-ink-2"
+          >
+            {halves > 1 ? `${halves} empty` : 'empty'}
+          </div>
+        ))}
       <div role="tree" aria-label={describeTree(scene)} onKeyDown={onKeyDown}>
         {nodes.map((node) => {
           const { id, box, shape, isExpanded } = node;
@@ -116,7 +130,7 @@ export function MerkleTree(props: MerkleTreeProps) {
       {layout.cards
         .filter(({ node }) => nodes.includes(node))
         .map((card) => (
-          <BucketCard key={card.node.id} {...{ scene, layout, card, markedKey, hasHashes, onSelectKey }} />
+          <BucketCard key={card.node.id} {...{ scene, layout, card, markedKey, isDeleted, hasHashes, onSelectKey }} />
         ))}
     </div>
   );

@@ -90,6 +90,19 @@ it.each([
   await expect.poll(() => lab.view('links').cut.size).toBe(0);
 });
 
+it('marks a tombstone, and draws the empty halves of a tree of one key', async () => {
+  const lab = await createLab({ tokensPerNode: 3 });
+  for (const key of ['pet', 'city', 'fruit', 'user:bo']) await lab.client('phone').put(key, 'v1');
+  await lab.client('phone').delete('pet');
+  await lab.runFor(200);
+  await open(lab, 'pet', { window: [1366, 650] });
+
+  await expect.poll(textOf('[data-key=pet]')).toMatch(/^pet tombstone/);
+  expect(all('[data-stub]').map(({ textContent }) => textContent)).toEqual(['empty', '4 empty', 'empty']);
+  await screenshot('merkle one key');
+  expect(problems()).toEqual([]);
+});
+
 it('credits a hint that arrives during a round, and draws no arrow', async () => {
   const lab = await labWithFruit({ antiEntropy: false });
   const [first = '', , last = ''] = preferenceListOf(lab.config, 'kiwi').toSorted();

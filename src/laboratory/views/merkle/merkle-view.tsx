@@ -194,7 +194,7 @@ function useDetailText(shown: ShownMerkle, hasDetails: boolean): string {
   const { config } = useLab();
   const hasControls = useShows('view-controls'); // the advice refers to the picker for the replica pair
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
-  if (round !== undefined) return [roundDetail(round), problem].join(' ');
+  if (round !== undefined) return [roundDetail(round, shown.progress === 'stored'), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
 
   const differs = differsAt(scene, 1);

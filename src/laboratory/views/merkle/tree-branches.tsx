@@ -43,6 +43,12 @@ export function TreeBranches({ scene, layout, keyBucket }: TreeBranchesProps) {
         const d = fanBelow(from, node, scene.depth - levelOf(node.last), layout.base);
         return <path key={node.id} d={d} stroke={FAINT} strokeOpacity={0.65} strokeWidth={1} />;
       })}
+      {layout.stubs.map(
+        ({ parent, beside, box }) =>
+          nodes.includes(beside) && (
+            <path key={`${box.x} ${box.y}`} d={pathThrough([centreOf(parent.box), centreOf(box)])} stroke={FAINT} />
+          ),
+      )}
       {nodes.map(
         ({ id, box, parent }) =>
           parent && line(`to ${id}`, id, [centreOf(parent.box), centreOf(box)], scene.pending.has(id)),

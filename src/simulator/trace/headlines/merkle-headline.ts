@@ -83,7 +83,7 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
     case 'level-compared':
       return `${both} have compared level ${headline.level} of ${headline.depth}`;
     case 'exchanging':
-      return `Last step: ${both} exchange the keys that differ`;
+      return `${both} exchange the keys that differ`;
     case 'ended': {
       const { startedAt, outcome, differing } = headline;
       const outcomes = {
