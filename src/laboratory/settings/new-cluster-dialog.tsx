@@ -15,6 +15,7 @@ import { DialogFrame } from '../components/dialog-frame';
 import { SegmentedControl } from '../components/segmented-control';
 import { useLab, useViewSelector } from '../context/lab-context';
 import { type ConfigInput, usePage } from '../context/page-context';
+import { useOfferedPreset } from '../state/offered-preset';
 import { prepareClientsFor } from '../state/request-quorum';
 import { COMPARE_ROUTE } from '../state/routes';
 import { MAIN_RUN, useRuns } from '../state/runs';
@@ -40,15 +41,26 @@ const SEED: NumberSetting = {
   range: 'any whole number',
 };
 const DEFAULT_SEED = '1';
-const PRESETS: Readonly<Record<string, ConfigInput>> = {
-  'One region': {},
-  // Every node holds every key, a Merkle tree fits on the screen, no hint repairs a replica, and a tombstone expires.
-  Blackboard: { nodes: 3, merkleBuckets: 4, hintedHandoff: false, tombstoneGraceMs: 60_000 },
-  'Two regions': PAGE_TWO_REGIONS,
-  'Three regions': PAGE_THREE_REGIONS,
-  Linearizable: { consistency: 'cp' },
-  '1,000 nodes': { nodes: 1000 },
-};
+
+interface Preset {
+  readonly config: ConfigInput;
+  readonly description: string;
+}
+
+const PRESETS = {
+  'One region': { config: {}, description: 'The default cluster, with all nodes in one region.' },
+  Blackboard: {
+    config: { nodes: 3, merkleBuckets: 4, hintedHandoff: false, tombstoneGraceMs: 60_000 },
+    description:
+      'Three nodes hold every key, in one Merkle tree of four buckets. There are no hints, and a tombstone’s grace period is a minute.',
+  },
+  'Two regions': { config: PAGE_TWO_REGIONS, description: 'The nodes are spread over two distant regions.' },
+  'Three regions': { config: PAGE_THREE_REGIONS, description: 'The nodes are spread over three distant regions.' },
+  Linearizable: { config: { consistency: 'cp' }, description: 'A request fails rather than return stale data.' },
+  '1,000 nodes': { config: { nodes: 1000 }, description: 'A large ring, which runs as a Simulation.' },
+} as const satisfies Record<string, Preset>;
+
+const formOfPreset = ({ config }: Preset): ClusterForm => withDefaultTokens(clusterFormOf(defaultSettings(config)));
 
 const validateSeed = (typed: string): string | undefined =>
   isInRange(SEED, typed)
@@ -62,8 +74,13 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     if (shown !== MAIN_RUN) return 'your own cluster (not the run you are viewing)';
     return isStandIn(mainLab) ? 'both this Simulation and any cluster saved in this browser,' : 'the current cluster';
   });
-  const [form, setForm] = useState(() => clusterFormOf(lab.config));
-  const [hasOwnTokens, setHasOwnTokens] = useState(lab.config.tokensPerNode !== pageTokensPerNode(lab.config.nodes));
+  const offered = useOfferedPreset(({ name }) => name);
+  // The preset that the form shows, until the user changes a setting.
+  const [preset, setPreset] = useState<Preset | undefined>(offered && PRESETS[offered]);
+  const [form, setForm] = useState(() => (preset ? formOfPreset(preset) : clusterFormOf(lab.config)));
+  const [hasOwnTokens, setHasOwnTokens] = useState(
+    preset === undefined && lab.config.tokensPerNode !== pageTokensPerNode(lab.config.nodes),
+  );
   const [seed, setSeed] = useState(String(lab.seed));
   const [chosenExecutor, setExecutor] = useState<ExecutorName>(
     standInReasonOf(lab) === undefined ? lab.executor : 'workers',
@@ -83,18 +100,20 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const changeForm = (changed: ClusterForm) => {
     const keepsTokens = hasOwnTokens || changed.values.tokensPerNode !== form.values.tokensPerNode;
     setProblem(undefined);
+    setPreset(undefined);
     setHasOwnTokens(keepsTokens);
     setForm(keepsTokens ? changed : withDefaultTokens(changed));
   };
 
-  const applyPreset = (preset: ConfigInput) => {
+  const applyPreset = (chosen: Preset) => {
     setProblem(undefined);
     setHasOwnTokens(false);
-    setForm(withDefaultTokens(clusterFormOf(defaultSettings(preset))));
+    setPreset(chosen);
+    setForm(formOfPreset(chosen));
   };
 
   const resetToDefaults = () => {
-    applyPreset({});
+    applyPreset(PRESETS['One region']);
     setSeed(DEFAULT_SEED);
   };
 
@@ -186,11 +205,14 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         )}
         <section aria-label="Presets" className="mb-4 flex flex-wrap items-center gap-2">
           <span className="text-ink-2 max-sm:basis-full">Load a preset</span>
-          {Object.entries(PRESETS).map(([name, preset]) => (
-            <Button key={name} size="small" onClick={() => applyPreset(preset)}>
+          {Object.entries(PRESETS).map(([name, each]) => (
+            <Button key={name} size="small" onClick={() => applyPreset(each)}>
               {name}
             </Button>
           ))}
+          <p aria-live="polite" className="basis-full text-ink-2 empty:sr-only">
+            {preset?.description}
+          </p>
         </section>
         <SettingsForm form={form} check={check} onChange={changeForm} folded={runFields} />
       </form>

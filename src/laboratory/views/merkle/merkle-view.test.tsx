@@ -90,7 +90,7 @@ it.each([
   await expect.poll(() => lab.view('links').cut.size).toBe(0);
 });
 
-it('marks a tombstone, and draws the empty halves of a tree of one key', async () => {
+it('marks a tombstone, draws the empty halves of a tree of one key, and offers Blackboard', async () => {
   const lab = await createLab({ tokensPerNode: 3 });
   for (const key of ['pet', 'city', 'fruit', 'user:bo']) await lab.client('phone').put(key, 'v1');
   await lab.client('phone').delete('pet');
@@ -101,6 +101,13 @@ it('marks a tombstone, and draws the empty halves of a tree of one key', async (
   expect(all('[data-stub]').map(({ textContent }) => textContent)).toEqual(['empty', '4 empty', 'empty']);
   await screenshot('merkle one key');
   expect(problems()).toEqual([]);
+
+  await button('One tree: Blackboard…').click();
+  const dialog = page.getByRole('dialog');
+  await expect.element(dialog, { timeout: 20_000 }).toBeVisible();
+  expect(dialog.element().textContent).toContain('Three nodes hold every key');
+  expect(dialog.getByLabelText('Nodes', { exact: true }).element()).toHaveDisplayValue('3');
+  await screenshot('merkle blackboard');
 });
 
 it('credits a hint that arrives during a round, and draws no arrow', async () => {

@@ -13,6 +13,7 @@ import { useNarration } from '../../context/use-narration';
 import { NO_PARTS } from '../../guidance/parts';
 import { playbackOf } from '../../playback/store';
 import { useShows } from '../../screen/use-screen';
+import { offerPreset } from '../../state/offered-preset';
 import { entryNode, plugOf } from '../../state/plugs';
 import { setKey } from '../../state/selected-key';
 import { openDialog, useUiStore } from '../../state/ui-store';
@@ -80,12 +81,23 @@ export function MerkleView() {
   const headline = tree.hasHeadline ? headlineOf(shown, predicts) : undefined;
   const other = round === undefined && !differs && shown.moving === undefined ? survey?.differing[0] : undefined;
   const guide = hasActions && !differs && target && key && <RepairGuide target={target} keyName={key} />;
+  const hasFewKeys = comparison !== undefined && comparison.keys < FEW_KEYS && round === undefined;
+  const isSpread = (survey?.ranges.length ?? 0) > 1;
+  const offersBlackboard = hasActions && hasFewKeys && isSpread && !differs && shown.moving === undefined;
 
   return (
     <ViewFrame
       name="merkle"
       headline={headline && merkleHeadlineText(headline)}
-      detail={tree.hasCost && tree.hasKeys && detail}
+      detail={
+        tree.hasCost &&
+        tree.hasKeys &&
+        detail && (
+          <>
+            {detail} {offersBlackboard && <BlackboardLink />}
+          </>
+        )
+      }
       controls={
         hasControls ? (
           <>
@@ -104,9 +116,7 @@ export function MerkleView() {
       footer={
         <>
           {lastRound?.endedAt !== undefined && <ReplayButton round={lastRound} />}
-          {hasActions && comparison !== undefined && comparison.keys < FEW_KEYS && round === undefined && (
-            <AddKeysButton range={comparison.range} />
-          )}
+          {hasActions && hasFewKeys && <AddKeysButton range={comparison.range} />}
           {controls}
         </>
       }
@@ -229,6 +239,14 @@ function ReplayButton({ round }: { readonly round: MerkleRoundView }) {
   return (
     <Button size="small" onClick={replay}>
       Replay the round
+    </Button>
+  );
+}
+
+function BlackboardLink() {
+  return (
+    <Button data-controls="" look="link" className="min-h-0!" onClick={() => offerPreset('Blackboard')}>
+      One tree: Blackboard…
     </Button>
   );
 }
