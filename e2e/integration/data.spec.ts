@@ -51,14 +51,14 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   expect(await page.title()).toContain('Ringside');
 });
 
-test('after an import, the ring shows the key of the last caption, and the form has the first key', async ({
+test('after an import, the ring and the form have the first key, and the last caption links to its own', async ({
   page,
 }) => {
   const caption = page.locator('[data-caption]');
   await openQuiet(page, { w: 3, replicaTimeoutMs: 200 });
   await inPage(page, async (lab) => {
     await lab.setDisk('n3', { latency: { minMs: 40, maxMs: 40 } }); // n3 stores only i7, so that put ends last
-    await lab.pause(); // while a program drives the clock, the ring keeps the selected key
+    await lab.pause();
   });
   await expect(caption).toContainText('n3');
 
@@ -68,6 +68,8 @@ test('after an import, the ring shows the key of the last caption, and the form 
 
   await expect(client(page).getByLabel('Key')).toHaveValue('p1');
   await expect(caption).toContainText('Ink');
+  await expect(page.locator('[data-mechanism=ring]')).toContainText('p1 belongs');
+  await page.getByRole('button', { name: 'Switch to i7' }).click();
   await expect(page.locator('[data-mechanism=ring]')).toContainText('i7 belongs');
 });
 

@@ -284,7 +284,6 @@ function useBulkPut(client: string, onStored: () => void) {
       setDone(count);
     };
 
-    // A selection after the writes would draw this key under the caption of another.
     const [first] = entries;
     useUiStore.getState().select({ selectedRequest: undefined });
     if (first !== undefined) setKey(first.key);
