@@ -251,7 +251,7 @@ test('the link and the slides of a lecture show the views, keys and contents tha
       .evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text());
 
   // A picture that is older than its caption says so.
-  expect(await svgOf('From the exchange')).toContain('before:');
+  expect(await svgOf('From the exchange')).toContain('before repair');
   expect(await svgOf('announces a new ring')).toContain('its old replicas');
 
   // The replicas of a join's key stand in a row. Their places come from CSS, which the export must keep.
