@@ -213,12 +213,21 @@ async function watchLink(page: Page, link: string): Promise<readonly Moment[]> {
   await position.press('Home');
 
   const moments: Moment[] = [];
+  const besideOtherKeys: (string | undefined)[] = [];
   const count = Number(await position.getAttribute('max'));
   for (let i = 0; i < count; i++) {
     await expect(position).toHaveValue(String(i));
-    moments.push(await readMoment(page));
+    // A link keeps its author's key beside a caption about another, whereas a slide draws the key of its text.
+    const otherKey = page.locator('[data-caption-link]');
+    const shown = await readMoment(page);
+    if (await otherKey.isVisible()) {
+      besideOtherKeys.push(shown.key);
+      await otherKey.click();
+      moments.push(await readMoment(page));
+    } else moments.push(shown);
     await button(page, 'Next').dispatchEvent('click');
   }
+  expect(besideOtherKeys).toEqual(['carol']);
   return moments.filter(({ caption = '' }) => !HINT_LEAVES.test(caption));
 }
 
