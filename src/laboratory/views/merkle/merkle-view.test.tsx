@@ -56,8 +56,16 @@ it.each([
   await open(lab, 'olive');
   await screenshot(`merkle ${name} 0`);
 
-  await button(/^Cut off n\d$/).click();
+  const target = button(/^Cut off n\d$/)
+    .element()
+    .textContent.slice(-2);
+  const other = preferenceListOf(lab.config, 'olive')
+    .toSorted()
+    .find((node) => node !== target);
+  useUiStore.getState().select({ selectedNode: other });
+  await button(`Cut off ${target}`).click();
   await expect.element(page.getByLabelText('Value', { exact: true })).toHaveFocus();
+  await expect.poll(headline).toContain(target);
   await userEvent.fill(page.getByLabelText('Value', { exact: true }), 'v2');
   await screenshot(`merkle ${name} 1`);
   await button('Put').click();

@@ -10,6 +10,7 @@ import { useCanAct } from '../../context/page-context';
 import { isRunning } from '../../playback/clock';
 import { playbackOf } from '../../playback/store';
 import { KEY_INPUT_ID } from '../../state/clients';
+import { useUiStore } from '../../state/ui-store';
 import { repairNow, stepToRepair, type Target } from './merkle-actions';
 import { differsAt } from './merkle-scene';
 import type { ShownMerkle } from './use-merkle';
@@ -59,6 +60,8 @@ export function RepairButtons({ shown, pair, target, onAct }: RepairButtonsProps
 
   const cutOff = (node: NodeId): void => {
     onAct();
+    // A node that was selected earlier, as in Storage, would decide the pair in place of this one.
+    useUiStore.getState().select({ selectedNode: undefined });
     void actions.isolateNode(node);
 
     const field = document
