@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { onPageHidden } from '#simulator/lab/browser-session/page-hidden.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import { useRuns } from './runs';
 import { formOf } from './clients';
-import { setKey } from './selected-key';
 import { persistForms } from './persist-forms';
 import { setRequestLevel } from './request-quorum';
+import { useRuns } from './runs';
+import { setKey } from './selected-key';
 import { DEFAULT_KEY, useUiStore } from './ui-store';
 import { useWorkload } from './workload';
 

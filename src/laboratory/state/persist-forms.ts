@@ -56,7 +56,10 @@ const ownsCluster = ({ mainLab }: Runs): boolean =>
   mainLab?.narrate !== undefined && mainLab.status().phase !== 'closed';
 
 /** What is stored, and the page's state, when this tab last read or wrote the forms. */
-const synchronised = () => ({ stored: JSON.stringify(readStored(STORAGE_KEY, fieldsSchema)), ui: useUiStore.getState() });
+const synchronised = () => ({
+  stored: JSON.stringify(readStored(STORAGE_KEY, fieldsSchema)),
+  ui: useUiStore.getState(),
+});
 
 const showsMainCluster = (): boolean => rootRunId(useRuns.getState().shown) === MAIN_RUN;
 
