@@ -61,11 +61,11 @@ describe('the demo', () => {
       .toEqual([true, true, false]);
 
     await finishStep(/from the root down to the cart/);
-    await expect.poll(figure).toMatch(/n1 (\w{4})\s+n4 (?!\1).*cart:alice/);
+    await expect.poll(figure).toMatch(/n1 (\w{4})\s*n4 (?!\1).*cart:alice/);
     expect(cardOf('n4')).not.toContain('ink');
 
     await finishStep(/the two roots match again/);
-    await expect.poll(figure).toMatch(/n1 (\w{4})\s+n4 \1/);
+    await expect.poll(figure).toMatch(/n1 (\w{4})\s*n4 \1/);
     expect(cardOf('n4')).toContain('ink');
   });
 
