@@ -82,11 +82,11 @@ async function disksOf(lab: ObservableLab, key: string) {
   );
 }
 
-/** Returns the visible and the spoken words of these elements. */
+/** Returns the visible and the spoken words of these elements. A Merkle tree lists all the keys of its buckets. */
 function wordsIn(elements: readonly Element[]): string {
   const parts = elements.flatMap((element) => [element, ...element.querySelectorAll('*')]);
   return parts
-    .filter((part) => part.closest('[data-controls], style') === null)
+    .filter((part) => part.closest('[data-controls], [data-figure] [data-key], style') === null)
     .flatMap((part) => [
       part.getAttribute('aria-label'),
       ...[...part.childNodes].map((child) => (child.nodeType === Node.TEXT_NODE ? child.textContent : '')),
