@@ -118,7 +118,7 @@ const LAYOUTS = {
   key: (record: OptionalJson): OptionalJson => record,
 };
 
-it('a removal gets the same verdict whether it is real or a mark', { tags: 'long' }, () => {
+it('a removal gets the same verdict whether it is real or a mark', { tags: 'long' }, async () => {
   const state = fc.constantFrom<State>('unchanged', 'edited', 'removed');
   const drawn = fc.record({
     others: fc.array(state, { minLength: 1, maxLength: 2 }),
@@ -151,6 +151,6 @@ it('a removal gets the same verdict whether it is real or a mark', { tags: 'long
     tones.add(toneWith(false));
     expect(toneWith(true)).toBe(toneWith(false));
   });
-  fc.assert(property, { seed: 1, numRuns: 600 });
+  await fc.assert(property, { seed: 1, numRuns: 600 });
   expect([...tones].sort()).toEqual(['bad', 'good', 'warning']);
 });
