@@ -35,7 +35,7 @@ describe('a run', () => {
     await lab.removeNode(joined);
     const run = await captureRun(lab, 'all of it');
     const again = parseRun(serialiseRun(run));
-    expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 8 });
+    expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 9 });
     expect(serialiseRun(run)).toContain('"version": 16');
     expect(again.settings).toEqual(run.settings);
     expect(replayed(again)).toBe(run.trace);
