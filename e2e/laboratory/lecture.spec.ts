@@ -202,7 +202,7 @@ async function printSlides(page: Page): Promise<readonly Moment[]> {
 }
 
 /** The title card gives the playing time only once all captions have loaded, so their number is then final. */
-async function watchLink(page: Page, link: string): Promise<readonly Moment[]> {
+async function watchLink(page: Page, link: string, keysBesideOthers: string[] = []): Promise<readonly Moment[]> {
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByText(/^Plays for/)).toBeVisible();
@@ -227,7 +227,7 @@ async function watchLink(page: Page, link: string): Promise<readonly Moment[]> {
     } else moments.push(shown);
     await button(page, 'Next').dispatchEvent('click');
   }
-  expect(besideOtherKeys).toEqual(['carol']);
+  expect(besideOtherKeys).toEqual(keysBesideOthers);
   return moments.filter(({ caption = '' }) => !HINT_LEAVES.test(caption));
 }
 
@@ -284,7 +284,7 @@ test('the link and the slides of a lecture show the views, keys and contents tha
     slide.caption?.endsWith('so it is rebuilt.') ? { ...slide, view: 'merkle', contents: [] } : slide,
   );
   expect(slides.find(({ caption }) => caption?.endsWith('so it is rebuilt.'))?.view).toBe('ring');
-  expect(await test.step('link', () => watchLink(page, link))).toEqual(inRecordedViews);
+  expect(await test.step('link', () => watchLink(page, link, ['carol']))).toEqual(inRecordedViews);
 
   // The recipient's own choice of a view lasts.
   await button(page, 'Back').click();

@@ -293,7 +293,11 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
 
   await inPage(page, (lab) => lab.whenIdle());
   await expect(nodeRow(page, 'n6')).toContainText(/^n6.*cap 2×.*\d+ keys/);
-  await expect(page.locator('[data-band="n6"]')).toHaveCount(1);
+  // The last caption can be about the handoff of another key than the form's, which no picture draws.
+  await expect(async () => {
+    for (const link of await page.locator('[data-caption-link]').all()) await link.click({ timeout: 5000 });
+    expect(await page.locator('[data-band="n6"]').count()).toBe(1);
+  }).toPass();
 
   await page.getByRole('button', { name: 'More actions for n2' }).click();
   await page.getByRole('menuitem', { name: 'Remove from the ring…' }).click();
