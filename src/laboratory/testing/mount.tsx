@@ -138,7 +138,7 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
   if (size !== undefined) Object.assign(container.style, { width: `${size[0]}px`, height: `${size[1]}px` });
 
   setMainLab(lab);
-  // Whoever has chosen a key has left the first screen.
+  // A test that selects a key starts after the welcome screen.
   useUiStore.setState({ ...(ui?.selectedKey !== undefined && { promptDismissed: true }), ...ui });
   const lastKey = lastKeyOf({ commands: lab.commandLog() });
   if (ui?.selectedKey !== undefined) setKey(ui.selectedKey);

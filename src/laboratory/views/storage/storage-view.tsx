@@ -128,7 +128,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const isInteractive = mode !== 'main-diagram' && !isOnSlide;
   const { watching } = usePage();
   const isOperated = useShows('view-actions') && isInteractive && !watching;
-  // Whoever works on a node wants to stay there, whichever key comes next.
+  // An action on a node selects it, so that the view stays on that node when the key changes.
   const stay = () => useUiStore.getState().select({ selectedNode: node });
   const operate = (verb: 'flush' | 'compact') => () => {
     stay();

@@ -71,7 +71,7 @@ export class HeartbeatStory {
     this.index = trace.indexAfter(followed.since - 1);
   }
 
-  /** Returns the same array until there is another beat. The ids are below 0.5, where no story has any. */
+  /** Returns the same array until there is another beat. Their ids are below 0.5, so they differ from those of the story. */
   beats(): readonly Beat[] {
     const { trace, list } = this;
     const { revision } = list;
