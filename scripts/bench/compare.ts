@@ -1,7 +1,8 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
-// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
-// [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
-// `commands`, `demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
+// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,regions,start,…]
+// [--views ring,…] [--slow]. `--slow` gives the browser of every scenario a quarter of its usual CPU time.
+// `--only thousand`, `first-put` or `keystroke` takes a minute a round, and `replay`, `age`, `views`, `commands`, `demo`,
+// `whole-demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -10,7 +11,7 @@ import { STAGES } from '#base/view-names.ts';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
 import { COMMAND_JOBS, measureCommand } from './command-jobs';
-import { measureDemoStart, measureImport } from './job-scenes';
+import { measureDemoStart, measureFirstPut, measureImport, measureKeystroke, measureWholeDemo } from './job-scenes';
 import { measureLargeRunFor, measureTenThousandNodes, measureThousandNodes } from './large-scenes';
 import { measureBareReplay, measureReopening, measureUndo } from './lecture-scenes';
 import {
@@ -24,6 +25,7 @@ import {
   measureTraffic,
   measureUnattendedPage,
   measureViews,
+  slowDownScenes,
 } from './page-scenes';
 import { measureLauncher, REPLAY_SCENES } from './replay';
 import { median } from './variants';
@@ -39,14 +41,16 @@ const { values } = parseArgs({
   options: {
     base: { type: 'string' },
     rounds: { type: 'string', default: '3' },
-    only: { type: 'string', default: 'idle,rest,class,load,traffic,start,scale,calls' },
+    only: { type: 'string', default: 'idle,rest,class,load,traffic,regions,start,scale,calls' },
     views: { type: 'string', default: STAGES.join(',') },
+    slow: { type: 'boolean', default: false },
   },
 });
 if (values.base === undefined) throw new Error('Pass --base with a checkout whose dependencies are installed.');
 const checkouts = { base: resolve(values.base), current: root };
 const wanted = values.only.split(',').map((name) => (name === 'page' ? 'load' : name));
 const views = STAGES.filter((view) => values.views.split(',').includes(view));
+if (values.slow) slowDownScenes();
 
 type Variants = Record<string, () => Promise<Figures>>;
 
@@ -114,11 +118,12 @@ if (wanted.includes('load'))
       variantPerCheckout((checkout) => measurePageUnderLoad(checkout, executor)),
     );
 if (wanted.includes('traffic'))
-  for (const preset of [undefined, 'Three regions'])
-    await compareVariants(
-      `Default traffic on workers, ${preset ?? 'one region'}`,
-      variantPerCheckout((checkout) => measureTraffic(checkout, preset)),
-    );
+  await compareVariants('Default traffic on workers, one region', variantPerCheckout(measureTraffic));
+if (wanted.includes('regions'))
+  await compareVariants(
+    'Default traffic on workers, three regions',
+    variantPerCheckout((checkout) => measureTraffic(checkout, 'Three regions')),
+  );
 if (wanted.includes('views'))
   await compareVariants(
     'Each view at 1×',
@@ -136,6 +141,14 @@ if (wanted.includes('ten-thousand'))
 if (wanted.includes('start'))
   await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
 if (wanted.includes('demo')) await compareVariants('Watch the demo', variantPerCheckout(measureDemoStart));
+if (wanted.includes('whole-demo')) await compareVariants('The whole demo', variantPerCheckout(measureWholeDemo));
+if (wanted.includes('first-put'))
+  await compareVariants('A first visitor presses Put at once', {
+    ...variantPerCheckout(measureFirstPut),
+    'no demo': () => measureFirstPut(checkouts.current, { preparesDemo: false }),
+  });
+if (wanted.includes('keystroke'))
+  await compareVariants('A keystroke in a value of 1 MiB', variantPerCheckout(measureKeystroke));
 if (wanted.includes('import'))
   for (const rows of [1000, 10_000])
     await compareVariants(

@@ -2,11 +2,12 @@
 // that IndexedDB does real I/O.
 
 import { join } from 'node:path';
-import type { Page } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import { STAGE_NAMES, type Stage } from '#base/view-names.ts';
 import { withProfile, withSite } from '../browsers/automation.mjs';
 import { createHeapSampler } from '../suites/soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';
+import { SLOWDOWN, withSlowBrowser } from './slow-browser';
 
 export type Figures = Readonly<Record<string, number>>;
 
@@ -24,6 +25,16 @@ const VISIT_MS = 6000;
 
 const CLOSE_WELCOME = `if (location.host) localStorage.setItem('ringside.choices', '{"promptDismissed":true}');`;
 
+/** Playwright's default. */
+const TIMEOUT_MS = 30_000;
+
+let isSlow = false;
+
+/** Makes every later scene run in a slowed browser. */
+export function slowDownScenes(): void {
+  isSlow = true;
+}
+
 export const withBenchPage = (
   checkout: string,
   scene: (bench: Bench) => Promise<Figures>,
@@ -32,17 +43,20 @@ export const withBenchPage = (
   withSite(join(checkout, 'dist'), (address) =>
     withProfile(async (page) => {
       if (!isFirstVisit) await page.addInitScript(CLOSE_WELCOME);
-      return scene(await createBenchPage(page, address));
+      const browser = page.context().browser();
+      if (browser === null) throw new Error('The profile has no browser.');
+      const bench = await createBenchPage(browser, page, address);
+      if (!isSlow) return scene(bench);
+
+      page.setDefaultTimeout(SLOWDOWN * TIMEOUT_MS);
+      return withSlowBrowser(browser, () => scene(bench));
     }),
   );
 
-async function createBenchPage(page: Page, address: string): Promise<Bench> {
-  const context = page.context();
-  const browser = context.browser();
-  if (browser === null) throw new Error('The profile has no browser.');
+async function createBenchPage(browser: Browser, page: Page, address: string): Promise<Bench> {
   const cpuMs = await createCpuMeter(browser);
   await page.setViewportSize({ width: 1366, height: 768 });
-  const session = await context.newCDPSession(page);
+  const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
   const readMetrics = async () => {
     const { metrics } = await session.send('Performance.getMetrics');
@@ -168,8 +182,10 @@ export const measureTraffic = (checkout: string, preset?: string): Promise<Figur
 
     const from = await labSeconds(page);
     const { wall, browser, main } = await measure(() => page.waitForTimeout(TRAFFIC_SAMPLE_MS));
+    const seconds = (await labSeconds(page)) - from;
     return {
-      '% of real time': (100 * ((await labSeconds(page)) - from)) / wall,
+      '% of real time': (100 * seconds) / wall,
+      'ms of CPU per lab second': (1000 * browser) / seconds,
       '% of a core, browser': (100 * browser) / wall,
       '% of a core, main thread': (100 * main) / wall,
     };
