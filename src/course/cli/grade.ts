@@ -1,12 +1,12 @@
 // The `grade` subcommand: replays students' work and writes the grades as CSV.
 
-import { stringify } from 'csv-stringify/sync';
 import { LabError } from '#base/lab-error.ts';
 import { formatOf } from '#base/text/parse-file.ts';
 import { readBytes, readText } from '#simulator/cli/files.ts';
 import { type FileKind, filesMatching, type OutputFile, OutputFiles, tablesLike } from '#simulator/cli/output-files.ts';
 import type { OptionsOf } from '#simulator/cli/shared-options.ts';
 import { stripControlCharacters } from '#simulator/cli/terminal.ts';
+import { reportCsv } from '#simulator/interop/exporters/report-csv.ts';
 import type { Assignment } from '../assignments/assignment';
 import { parseAssignment } from '../assignments/assignment-file';
 import { gradebookToShow } from '../gradebook/anonymity';
@@ -114,12 +114,7 @@ async function gradeResults({ positionals, values }: Arguments, pool: JobRunner)
   }
   if (files.length === 0) throw new LabError('usage', `No results found in ${positionals.join(', ')}.`);
   const verdicts = await gradeSubmissions(files, pool);
-  const table = stringify([...verdicts], {
-    header: true,
-    columns: COLUMNS,
-    delimiter: values.separator,
-    escape_formulas: true, // user text must never run as a spreadsheet formula
-  });
+  const table = reportCsv(verdicts, { columns: COLUMNS, delimiter: values.separator });
   await writeTable(table, output);
   if (verdicts.some(({ exercise }) => exercise !== '')) return;
   printError(`No file could be graded. ${verdicts[0]?.file}: ${verdicts[0]?.reason}`);

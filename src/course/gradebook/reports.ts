@@ -1,22 +1,8 @@
 // Turns a gradebook into tables for the teacher.
-import Papa from 'papaparse';
+import { reportCsv } from '#simulator/interop/exporters/report-csv.ts';
 import { itemKey, sumPoints } from '../assignments/assignment';
 import { itemTitle } from '../assignments/item-kinds';
 import type { Gradebook, ItemGrade, StudentGrade } from './gradebook';
-
-/** Matches cell text that a spreadsheet would evaluate as a formula. */
-const FORMULA = /^[\t\r]|^\s*[=+\-@＝＋－＠]/;
-
-/** Text is always quoted, so that a spreadsheet that expects another separator does not split it into new cells. */
-function toCsv(rows: readonly (readonly unknown[])[], delimiter: string, decimalMark = '.'): string {
-  // A number does not become a string here, because it would then be quoted.
-  const localise = (cell: unknown) =>
-    typeof cell === 'number' ? { toString: () => String(cell).replace('.', decimalMark) } : cell;
-  const quotes = (cell: unknown): boolean => typeof cell === 'string';
-
-  const cells = rows.map((row) => row.map(localise));
-  return `${Papa.unparse(cells, { delimiter, newline: '\n', escapeFormulae: FORMULA, quotes })}\n`;
-}
 
 export const scoreText = ({ title, status, points, maxPoints }: ItemGrade): string =>
   `${title}: ${status === 'ungraded' ? 'not graded' : `${points} of ${maxPoints}`}.`;
@@ -76,11 +62,11 @@ export function gradesCsv({ assignment, students }: Gradebook, delimiter = ',', 
       file,
     ];
   });
-  return toCsv([header, ...rows], delimiter, decimalMark);
+  return reportCsv([header, ...rows], { delimiter, decimalMark, quotesText: true });
 }
 
 export const filesCsv = ({ files }: Gradebook, delimiter = ','): string =>
-  toCsv([['file', 'status', 'note'], ...files.map(({ path, status, note }) => [path, status, note])], delimiter);
+  reportCsv(files, { columns: { path: 'file', status: 'status', note: 'note' }, delimiter, quotesText: true });
 
 /** Counts the outcomes of each assignment item, least solved first. Unreadable uploads count as "not graded". */
 export const classSummary = ({ assignment, students }: Gradebook) =>

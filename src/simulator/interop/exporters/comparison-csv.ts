@@ -1,7 +1,7 @@
 // Exports a comparison as CSV, with a row for each design and seed. A figure that was not measured is an empty cell.
-import { stringify } from 'csv-stringify/browser/esm/sync';
 import type { Summary } from '../../analysis/comparison/report';
 import { figureNames } from '../../analysis/comparison/statistics';
+import { reportCsv } from './report-csv';
 
 export function comparisonCsv({ designs }: Summary, seeds: readonly number[]): string {
   const records = designs.flatMap(({ name, differences, samples, skipped, error }) => {
@@ -14,5 +14,5 @@ export function comparisonCsv({ designs }: Summary, seeds: readonly number[]): s
   });
 
   const columns = ['design', 'settings', 'seed', ...figureNames(designs.flatMap(({ samples }) => samples)), 'note'];
-  return stringify(records, { header: true, columns, escape_formulas: true, quoted_string: true, bom: true });
+  return reportCsv(records, { columns, quotesText: true, bom: true });
 }

@@ -1,8 +1,8 @@
 // Exports a run's requests as CSV.
-import { type Options, stringify } from 'csv-stringify/browser/esm/sync';
 import type { LabEvent } from '../../trace/events/event';
 import { responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
 import { collectOperations } from '../../trace/projections/client-operations';
+import { reportCsv } from './report-csv';
 
 const COLUMNS = [
   'request',
@@ -18,22 +18,14 @@ const COLUMNS = [
   'values',
 ];
 
-/** Matches what a spreadsheet would evaluate. A negative number is no formula. */
-const FORMULA = /^(?!-\d+(\.\d+)?(e[+-]\d+)?$)[=+\-@\t\r＝＋－＠]/;
+const requestRows = (events: readonly LabEvent[]) => collectOperations(events).map(requestRow);
 
-const escapeFormula = (cell: unknown): unknown => (typeof cell === 'string' && FORMULA.test(cell) ? `'${cell}` : cell);
-
-const requestsCsv = (events: readonly LabEvent[], options: Options): string =>
-  stringify(
-    collectOperations(events).map((traced) => requestRow(traced).map(escapeFormula)),
-    { header: true, columns: COLUMNS, bom: true, ...options },
-  );
-
-export const exportCsv = (events: readonly LabEvent[]): string => requestsCsv(events, {});
+export const exportCsv = (events: readonly LabEvent[]): string =>
+  reportCsv(requestRows(events), { columns: COLUMNS, bom: true });
 
 /** For spreadsheets that would read 23.439 as 23439, as a German one does. */
 export const exportDecimalCommaCsv = (events: readonly LabEvent[]): string =>
-  requestsCsv(events, { delimiter: ';', cast: { number: (value) => String(value).replace('.', ',') } });
+  reportCsv(requestRows(events), { columns: COLUMNS, bom: true, delimiter: ';', decimalMark: ',' });
 
 function requestRow(traced: TracedRequest): readonly unknown[] {
   const { received, answered } = traced;
