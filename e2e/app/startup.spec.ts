@@ -96,6 +96,17 @@ test('the page explains that it needs a server when opened from a file: URL', as
   await expect(page.getByText('Starting five nodes…')).toBeHidden();
 });
 
+test('a browser that is too old gets a message, and starts no cluster', async ({ browser }) => {
+  await using context = await browser.newContext();
+  const page = await context.newPage();
+  await page.addInitScript(() => Reflect.deleteProperty(CSS, 'registerProperty'));
+  await page.goto(`http://127.0.0.1:${port}/whole/`, { waitUntil: 'networkidle' });
+
+  await expect(page.getByRole('alert')).toContainText('This browser is too old for Ringside');
+  await expect(page.getByRole('alert')).toContainText('Safari 16.4');
+  expect(page.workers()).toEqual([]);
+});
+
 test('the page names the script that failed to load', async ({ page }) => {
   await page.goto(`http://127.0.0.1:${port}/half/`);
   await expect(page.getByRole('alert')).toContainText('The page’s scripts failed to load');

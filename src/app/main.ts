@@ -5,12 +5,17 @@ import { IS_EMBED } from '#laboratory/browser/embedding.ts';
 import { preloadConductorWorker } from '#simulator/lab/conductor-client/preload-conductor.ts';
 import '#laboratory/theme.css';
 
-if (!IS_EMBED) preloadConductorWorker();
+/** In such a browser, index.html shows a message. */
+const IS_OLD_BROWSER = 'oldBrowser' in document.documentElement.dataset;
+
 // No top-level await: the chunks loaded here import this one and would deadlock waiting for it.
-openPage().catch(reportError);
+if (!IS_OLD_BROWSER) openPage().catch(reportError);
 
 async function openPage(): Promise<void> {
-  if (!IS_EMBED) await (await import('#laboratory/state/main-lab.ts')).waitForConductorStart();
+  if (!IS_EMBED) {
+    preloadConductorWorker();
+    await (await import('#laboratory/state/main-lab.ts')).waitForConductorStart();
+  }
   if (document.readyState === 'loading')
     await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve, { once: true }));
   const root = document.getElementById('root');

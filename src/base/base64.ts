@@ -1,4 +1,5 @@
 // Encodes the bytes in commands as base64. Commands must be plain JSON so that logs can be stored, shared and replayed.
+// Stands in for `Uint8Array.prototype.toBase64` and `Uint8Array.fromBase64`, which the page's oldest browsers lack.
 
 const CHUNK_BYTES = 0x8000;
 

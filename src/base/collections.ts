@@ -30,7 +30,10 @@ export function insertByTime<Item extends { readonly at: number }>(list: Item[],
   list.splice(index, 0, item);
 }
 
-/** Returns the map's value for a key, creating and storing the value if it is missing. */
+/**
+ * Returns the map's value for a key, creating and storing the value if it is missing. Stands in for
+ * `Map.prototype.getOrInsertComputed`, which the page's oldest browsers lack.
+ */
 export function getOrInsert<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: NoInfer<Key>, value: NoInfer<Value>): unknown },
   key: Key,
@@ -43,7 +46,10 @@ export function getOrInsert<Key, Value>(
   return created;
 }
 
-/** Groups items by key, in input order. Items without a key are left out. */
+/**
+ * Groups items by key, in input order. Stands in for `Map.groupBy`, which the page's oldest browsers lack, but leaves out
+ * items without a key.
+ */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
