@@ -46,14 +46,9 @@ const test = base.extend<{ host: Host }>({
     await use({
       address,
       delay(text) {
-        let release: () => void;
-        delays.set(
-          text,
-          new Promise((resolve) => {
-            release = resolve;
-          }),
-        );
-        return () => release();
+        const { promise, resolve } = Promise.withResolvers<void>();
+        delays.set(text, promise);
+        return resolve;
       },
       fail(text = '') {
         failures.add(text);

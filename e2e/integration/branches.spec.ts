@@ -291,10 +291,7 @@ test.describe(() => {
 
 test('no action reaches the displayed cluster while another run is opening', async ({ page }) => {
   await openQuiet(page);
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(/conductor\.worker/, (route) => released.then(() => route.continue()));
   await page.keyboard.press('b');
   await expect(button(page, 'Put')).toBeDisabled();

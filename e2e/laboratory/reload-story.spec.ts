@@ -181,10 +181,7 @@ test('a put that is pressed while the history is still loading replaces the rest
   await inPage(page, (lab) => lab.speed(5).then(lab.play));
   await putByHand(page, 'cart', 'pen');
   await expect(operations(page).last()).toContainText('ok');
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/history.worker*', (route) => released.then(() => route.continue()));
   await page.reload();
   await expect(client(page)).toBeVisible();

@@ -1,7 +1,7 @@
 // Measures grading a class with five exercises, with the command `grade` and on the page. It can compare the command
 // with an earlier release's in the same run.
 // Usage: npm run bench:grading -- [--students 300] [--base CHECKOUT] [--base-students N] [--all-seeds]
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -35,7 +35,8 @@ const { values } = parseArgs({
   },
 });
 const studentIds = (count: string): readonly string[] => Array.from({ length: Number(count) }, (_, i) => `${i + 1}`);
-const folder = mkdtempSync(join(tmpdir(), 'ringside-grading-'));
+using temporary = mkdtempDisposableSync(join(tmpdir(), 'ringside-grading-'));
+const folder = temporary.path;
 const writeInput = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 
 /** Prints the times, and returns them per result. Throws unless `points`, a CSV file, has every result as solved. */
@@ -78,46 +79,39 @@ const measureGradingPage = (students: number) =>
     return report('page', students, points, { wallMs: 1000 * wall, cpuMs: 1000 * browser });
   });
 
-try {
-  await ensureLibrary();
-  if (!ensureBuild()) throw new Error('The page could not be built.');
-  writeInput(
-    'cpu.cjs',
-    'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
-  );
-  const assignment = assignmentOf(...EXERCISES.map((name) => exerciseItem(name, { points: 1 })));
-  const ids = studentIds(values.students);
-  writeInput('assignment.json', assignmentText(assignment));
-  writeInput(
-    'class.zip',
-    zipSync(
-      Object.fromEntries(
-        ids.map((id) => [`student_${id}_1_work.json`, utf8(solvedSubmission(assignment, 'Student', id))]),
-      ),
+await ensureLibrary();
+if (!ensureBuild()) throw new Error('The page could not be built.');
+writeInput(
+  'cpu.cjs',
+  'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
+);
+const assignment = assignmentOf(...EXERCISES.map((name) => exerciseItem(name, { points: 1 })));
+const ids = studentIds(values.students);
+writeInput('assignment.json', assignmentText(assignment));
+writeInput(
+  'class.zip',
+  zipSync(
+    Object.fromEntries(
+      ids.map((id) => [`student_${id}_1_work.json`, utf8(solvedSubmission(assignment, 'Student', id))]),
     ),
+  ),
+);
+const current = measureGrading(
+  'current',
+  root,
+  ['class.zip', '--assignment', 'assignment.json', ...(values['all-seeds'] ? ['--all-seeds'] : [])],
+  ids.length,
+);
+await measureGradingPage(ids.length);
+if (values.base !== undefined) {
+  // The base checkout gets the same solutions as separate result files, one per student and exercise.
+  const baseIds = studentIds(values['base-students'] ?? values.students);
+  mkdirSync(join(folder, 'results'));
+  for (const id of baseIds)
+    for (const name of EXERCISES)
+      writeInput(`results/${id}-${name}.json`, resultWithJitter(referenceAttempt(requireTask(`exercise=${name}`)), id));
+  const base = measureGrading('base', resolve(values.base), ['results'], baseIds.length);
+  console.log(
+    `speed-up: ${(base.wallMs / current.wallMs).toFixed(1)}× wall time, ${(base.cpuMs / current.cpuMs).toFixed(1)}× CPU time`,
   );
-  const current = measureGrading(
-    'current',
-    root,
-    ['class.zip', '--assignment', 'assignment.json', ...(values['all-seeds'] ? ['--all-seeds'] : [])],
-    ids.length,
-  );
-  await measureGradingPage(ids.length);
-  if (values.base !== undefined) {
-    // The base checkout gets the same solutions as separate result files, one per student and exercise.
-    const baseIds = studentIds(values['base-students'] ?? values.students);
-    mkdirSync(join(folder, 'results'));
-    for (const id of baseIds)
-      for (const name of EXERCISES)
-        writeInput(
-          `results/${id}-${name}.json`,
-          resultWithJitter(referenceAttempt(requireTask(`exercise=${name}`)), id),
-        );
-    const base = measureGrading('base', resolve(values.base), ['results'], baseIds.length);
-    console.log(
-      `speed-up: ${(base.wallMs / current.wallMs).toFixed(1)}× wall time, ${(base.cpuMs / current.cpuMs).toFixed(1)}× CPU time`,
-    );
-  }
-} finally {
-  rmSync(folder, { recursive: true });
 }

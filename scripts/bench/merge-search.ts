@@ -1,7 +1,7 @@
 // `npm run bench:merge [-- --rounds 5]`: times `check-merge` with its random search against `check-merge --own`, for a
 // correct merge of a list of 100 small objects. Each measurement is a whole command, and the rounds interleave them.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -58,9 +58,6 @@ function compareTimes(args: readonly string[], rounds: number): void {
 }
 
 const { values } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
-const folder = mkdtempSync(join(tmpdir(), 'ringside-merge-'));
-try {
-  compareTimes(writeInputs(folder), Number(values.rounds));
-} finally {
-  rmSync(folder, { recursive: true });
-}
+using temporary = mkdtempDisposableSync(join(tmpdir(), 'ringside-merge-'));
+const folder = temporary.path;
+compareTimes(writeInputs(folder), Number(values.rounds));

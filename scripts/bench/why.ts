@@ -1,6 +1,6 @@
 // The CPU time of the replays for an answer of Why?, in plain replays of its run, and on the command line.
 // Usage: npm run bench:why -- [--base CHECKOUT] [--only runs|scripts]
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -146,22 +146,19 @@ function measureAnswer(checkout: string, folder: string, requests: number): numb
 }
 
 function measureScripts(): void {
-  const folder = mkdtempSync(join(tmpdir(), 'ringside-why-'));
-  try {
-    writeFileSync(
-      join(folder, 'cpu.cjs'),
-      'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
-    );
-    for (const requests of [200, 2000]) {
-      writeFileSync(join(folder, 'script.json'), JSON.stringify(scriptOf(requests)));
-      const current = measureAnswer('.', folder, requests);
-      if (values.base === undefined) continue;
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'ringside-why-'));
+  const folder = temporary.path;
+  writeFileSync(
+    join(folder, 'cpu.cjs'),
+    'process.on("exit", () => console.error("%d", process.cpuUsage().user + process.cpuUsage().system))',
+  );
+  for (const requests of [200, 2000]) {
+    writeFileSync(join(folder, 'script.json'), JSON.stringify(scriptOf(requests)));
+    const current = measureAnswer('.', folder, requests);
+    if (values.base === undefined) continue;
 
-      const base = measureAnswer(resolve(values.base), folder, requests);
-      console.log(`${requests} requests, current / base: ${(current / base).toFixed(2)}`);
-    }
-  } finally {
-    rmSync(folder, { recursive: true });
+    const base = measureAnswer(resolve(values.base), folder, requests);
+    console.log(`${requests} requests, current / base: ${(current / base).toFixed(2)}`);
   }
 }
 

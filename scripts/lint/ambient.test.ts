@@ -1,7 +1,7 @@
 // The lint rule against global clocks and randomness applies to the deterministic folders, and only to those.
 // Likewise, only one module of the UI may use the address and the history, and only one may play a lab.
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -77,28 +77,25 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
 
 /** Lints all cases as one temporary project with our configuration, because linter startup dominates the cost. */
 function lint(): readonly { readonly category: string; readonly location: { readonly path: string } }[] {
-  const projectDir = mkdtempSync(join(tmpdir(), 'ambient-'));
-  try {
-    mkdirSync(join(projectDir, 'scripts/lint'), { recursive: true });
-    for (const file of [
-      'biome.json',
-      'scripts/lint/ambient.grit',
-      'scripts/lint/address.grit',
-      'scripts/lint/playback.grit',
-    ])
-      copyFileSync(join(root, file), join(projectDir, file));
-    writeFileSync(join(projectDir, '.gitignore'), 'dist\n');
-    for (const [, path, source] of FILES) {
-      mkdirSync(join(projectDir, dirname(path)), { recursive: true });
-      writeFileSync(join(projectDir, path), source);
-    }
-    const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
-    const words = [biome, 'lint', '--error-on-warnings', '--max-diagnostics=none', '--reporter=json', 'src'];
-    const run = spawnSync(process.execPath, words, { cwd: projectDir, encoding: 'utf8' });
-    return JSON.parse(run.stdout).diagnostics;
-  } finally {
-    rmSync(projectDir, { recursive: true, force: true });
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'ambient-'));
+  const projectDir = temporary.path;
+  mkdirSync(join(projectDir, 'scripts/lint'), { recursive: true });
+  for (const file of [
+    'biome.json',
+    'scripts/lint/ambient.grit',
+    'scripts/lint/address.grit',
+    'scripts/lint/playback.grit',
+  ])
+    copyFileSync(join(root, file), join(projectDir, file));
+  writeFileSync(join(projectDir, '.gitignore'), 'dist\n');
+  for (const [, path, source] of FILES) {
+    mkdirSync(join(projectDir, dirname(path)), { recursive: true });
+    writeFileSync(join(projectDir, path), source);
   }
+  const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
+  const words = [biome, 'lint', '--error-on-warnings', '--max-diagnostics=none', '--reporter=json', 'src'];
+  const run = spawnSync(process.execPath, words, { cwd: projectDir, encoding: 'utf8' });
+  return JSON.parse(run.stdout).diagnostics;
 }
 
 const diagnostics = lint();

@@ -34,7 +34,7 @@ export function normaliseOutput(output: string): string {
 /** Returns a pattern for a whole normalised output. In `shown`, an ellipsis stands for any text. */
 export function outputPattern(shown: string): RegExp {
   const parts = normaliseOutput(shown).split(/\s*…\s*/u);
-  return new RegExp(`^${parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/gu, '\\$&')).join('.*')}$`, 'su');
+  return new RegExp(`^${parts.map(RegExp.escape).join('.*')}$`, 'su');
 }
 
 /** A fragment may use `create` and a default `lab` without declaring them. */

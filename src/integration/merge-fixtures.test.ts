@@ -7,7 +7,6 @@ import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { transform } from 'sucrase';
 import { expect, it, onTestFinished } from 'vitest';
-import { getOrInsert } from '#base/collections.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { runDebugCall } from '#debugger/conflicts/calls/debug-run.ts';
 import { runModuleCall } from '#debugger/conflicts/calls/module-run.ts';
@@ -54,7 +53,7 @@ async function debug(input: MergeCheckInput, module?: object) {
 }
 
 const debugged = new Map<Fixture, ReturnType<typeof debug>>();
-const debugFixture = (fixture: Fixture) => getOrInsert(debugged, fixture, () => debug(pasted(fixture)));
+const debugFixture = (fixture: Fixture) => debugged.getOrInsertComputed(fixture, () => debug(pasted(fixture)));
 
 it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture) => {
   const module = fixture.modulePath && (await import(fixture.modulePath));

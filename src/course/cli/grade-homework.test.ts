@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getOrInsert } from '#base/collections.ts';
 import { fixturePath } from '#base/testing/fixtures.ts';
 import { type GradingJob, gradeJob, type Outcome } from '../grading/grading-job';
 import { gradeCommand } from './command-options';
@@ -14,7 +13,7 @@ import { run } from './grade';
 // Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.
 const outcomes = new Map<string, Promise<Outcome>>();
 const replayOnce = (job: GradingJob) =>
-  getOrInsert(outcomes, job.text, () => gradeJob({ ...job, sampleKey: undefined }));
+  outcomes.getOrInsertComputed(job.text, () => gradeJob({ ...job, sampleKey: undefined }));
 // Passed in, not mocked: test files share their modules, so a mock has no effect after another file has loaded `grade`.
 const cachingPool = () => (jobs: readonly GradingJob[]) => Promise.all(jobs.map(replayOnce));
 

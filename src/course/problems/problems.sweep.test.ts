@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '#base/collections.ts';
 import { sweep } from '#base/testing/sweep.ts';
 import { PROBLEM_KINDS } from './kinds/index';
 import { answersOfCluster } from './testing/cluster-answers';
@@ -19,7 +18,7 @@ describe.each(PROBLEM_KINDS)('$name', (kind) => {
     const answers = sweep({ whole: 200, sample: 30 }, 1).map((seed) =>
       kind.generated(seed).parts.map((part) => part.expected),
     );
-    const counts = [...groupBy(answers, (answer) => JSON.stringify(answer)).values()].map(({ length }) => length);
+    const counts = [...Map.groupBy(answers, (answer) => JSON.stringify(answer)).values()].map(({ length }) => length);
     expect(Math.max(...counts) / answers.length).toBeLessThanOrEqual(0.4);
   });
 });

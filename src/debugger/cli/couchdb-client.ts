@@ -52,7 +52,7 @@ function takeCredentials(address: string, { username, password }: URL): string |
     process.argv = process.argv.map((argument) => argument.replace(userInfo, '//'));
     process.title = 'ringside-lab'; // overwrites the command line that the system shows
   }
-  return user ? `Basic ${Buffer.from(`${user}:${secret ?? ''}`).toString('base64')}` : undefined;
+  return user ? `Basic ${new TextEncoder().encode(`${user}:${secret ?? ''}`).toBase64()}` : undefined;
 }
 
 function statusProblem(status: number, hasCredentials: boolean): string {

@@ -1,7 +1,6 @@
 // Checks the headlines of the views, and the Overview's rows and figures, under random requests and faults.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { getOrInsert } from '#base/collections.ts';
 import { type NodeId, nodeId } from '#base/ids.ts';
 import { pick, type RandomStream, randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
@@ -93,7 +92,7 @@ class CheckedRun implements Witness {
 
   /** Filters the trace once for each moment and list of kinds. */
   readonly events = ((...kinds: readonly string[]) =>
-    getOrInsert(this.byKind, `${kinds}`, () =>
+    this.byKind.getOrInsertComputed(`${kinds}`, () =>
       this.all.filter(({ kind }) => kinds.includes(kind)),
     )) as Witness['events'];
 
@@ -123,7 +122,7 @@ class CheckedRun implements Witness {
       if (this.findings.size < 5)
         this.findings.add(`${view} ${claim} at ${this.now}: ${JSON.stringify(headline).slice(0, 240)}`);
 
-    getOrInsert(samples, `${view} ${headline.kind}`, () => headline);
+    samples.getOrInsertComputed(`${view} ${headline.kind}`, () => headline);
     for (const [name, sample] of samples)
       if (name.startsWith(view) && !rejected.has(name) && falseClaims(sample).length > 0) rejected.add(name);
   }
@@ -219,7 +218,9 @@ class CheckedRun implements Witness {
 
     const silent = nodes.find((node) => this.states.get(node) !== 'running') ?? this.side[0];
     const subject = silent ?? (nodes[this.all.length % nodes.length] as NodeId);
-    const spread = getOrInsert(this.news, subject, () => new NewsHistory(lab.trace, subject)).seek(lab.trace.length);
+    const spread = this.news
+      .getOrInsertComputed(subject, () => new NewsHistory(lab.trace, subject))
+      .seek(lab.trace.length);
     this.judge('spread', SPREAD_CHECKS, spreadHeadline({ ...state, spread, isSilent: silent !== undefined }), this);
 
     for (const round of view.merkle.latest.values())

@@ -2,7 +2,6 @@
 // from the saved run. What a model says about a moment, and each version's name, stay the same as the run goes on.
 
 import { assert, expect, it } from 'vitest';
-import { getOrInsert } from '#base/collections.ts';
 import { addTime, type LabTime, labTime, nodeId } from '#base/ids.ts';
 import { pick, randomStream } from '#base/random.ts';
 import { sweep } from '#base/testing/sweep.ts';
@@ -71,7 +70,7 @@ function openPage(lab: ObservableLab, inspections = new Map<string, unknown>(), 
     return (await replay.inspect(query, addTime(at, 1), () => false))?.result;
   };
   const inspect = <Q extends Query>(query: Q, at: LabTime) =>
-    getOrInsert(inspections, JSON.stringify([query, at]), () => replayTo(query, at)) as Promise<
+    inspections.getOrInsertComputed(JSON.stringify([query, at]), () => replayTo(query, at)) as Promise<
       ResultOf<Q> | undefined
     >;
 

@@ -266,7 +266,7 @@ function operationText({ outcome, reason, note, siblings, coordinator, replicas,
 }
 
 const bytesAsHex = (_field: string, value: unknown): unknown =>
-  value instanceof Uint8Array ? `0x${Buffer.from(value).toString('hex')}` : value;
+  value instanceof Uint8Array ? `0x${value.toHex()}` : value;
 
 /** Avoids the views, because computing them adds over a third to the time of a run. */
 const mayHaveLoads = (lab: Lab): boolean =>

@@ -1,6 +1,5 @@
 // Checks a finished swarm run as the page and `--check` do, then applies the swarm's own assertions.
 
-import { groupBy } from '#base/collections.ts';
 import type { RequestId } from '#base/ids.ts';
 import { failedRequests } from '../checks/availability/failed-requests';
 import { requiredVerdicts } from '../checks/check-registry';
@@ -78,7 +77,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
     ],
     undecided: verdicts.flatMap(({ violations }) => violations).length - failures.length,
     staleReads: settings.consistency === 'ap' ? recordsIn(events).records.filter(({ missed }) => missed).length : 0,
-    failureCauses: [...groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [cause, all.length]),
+    failureCauses: [...Map.groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [cause, all.length]),
   };
 }
 
@@ -117,7 +116,7 @@ function strictAssertions(plan: Plan, run: Run): (readonly [name: string, verdic
 
 /** Each flush, compaction and repair must end exactly once, whatever happens to its node. */
 function unfinishedOperations({ healAt }: Plan, events: readonly LabEvent[]): Finding[] {
-  const ends = groupBy(
+  const ends = Map.groupBy(
     events.filter((event) => event.kind === 'OperationEnded'),
     ({ operation }) => operation,
   );

@@ -1,5 +1,4 @@
 // Tracks each key's home replicas through the trace, to detect when repair has made them converge.
-import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { LabEvent } from '../cluster/wire/lab-event';
 
@@ -20,7 +19,7 @@ export class ConvergenceMonitor {
     } else if (event.kind === 'KeyHandedOff' && event.node !== 'lab' && event.hintFor === undefined) {
       this.#replicas.get(event.node)?.delete(event.key);
     } else if (event.kind === 'VersionStored' && event.node !== 'lab')
-      getOrInsert(this.#replicas, event.node, () => new Map()).set(event.key, event);
+      this.#replicas.getOrInsertComputed(event.node, () => new Map()).set(event.key, event);
   }
 
   differingKeys(): string[] {

@@ -1,5 +1,4 @@
 // Tracks each node's view of its peers through the trace. After healing, every node must see all others as up.
-import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { NodeSettings } from '#store/protocol/settings.ts';
 import type { LabEvent } from '../cluster/wire/lab-event';
@@ -80,7 +79,7 @@ export class MembershipMonitor {
   }
 
   #unhealthyPeersOf(node: NodeId): Map<NodeId, string> {
-    return getOrInsert(this.#unhealthyPeers, node, () => new Map());
+    return this.#unhealthyPeers.getOrInsertComputed(node, () => new Map());
   }
 
   #forgetNode(node: NodeId): void {

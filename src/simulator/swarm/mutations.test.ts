@@ -7,7 +7,6 @@ import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, normalizePath } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { getOrInsert } from '#base/collections.ts';
 import type { LabError } from '#base/lab-error.ts';
 import { generatePlan } from './generate-plan';
 import { minimise } from './minimise';
@@ -79,7 +78,7 @@ const failedChecks = (mutation: string | undefined, plan: Plan): readonly string
 /** Several bugs have the same plan. */
 const controlRuns = new Map<string, readonly string[]>();
 const failedWithoutBug = (plan: Plan) =>
-  getOrInsert(controlRuns, JSON.stringify(plan), () => failedChecks(undefined, plan));
+  controlRuns.getOrInsertComputed(JSON.stringify(plan), () => failedChecks(undefined, plan));
 
 const exposes = (plan: Plan, { name }: Mutation): boolean =>
   failedChecks(name, plan).length > 0 && failedWithoutBug(plan).length === 0;

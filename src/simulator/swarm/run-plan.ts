@@ -1,6 +1,5 @@
 // Runs a plan synchronously: injects its faults, heals them, and checks that the cluster recovers within a time limit.
 
-import { getOrInsert } from '#base/collections.ts';
 import { dcField } from '#base/dc-field.ts';
 import { configuredLinks } from '#base/default-link.ts';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '#base/ids.ts';
@@ -379,7 +378,7 @@ class PlanRun implements PlanOutcome {
 
   /** Creates the disk on demand, so that faults can target a node that has not joined yet. */
   #diskOf(node: NodeId): FaultyDisk {
-    return getOrInsert(this.#disks, node, () => faultyDisk(memoryDisk()));
+    return this.#disks.getOrInsertComputed(node, () => faultyDisk(memoryDisk()));
   }
 
   // A plan cannot predict which ring changes succeed or which messages are sent, so a command may be invalid by the time it is due.

@@ -6,10 +6,7 @@ import { ConductorService } from './conductor-service';
 import { createInProcessExecutor } from './in-process';
 
 it('the simulation pauses until the page has consumed the events sent so far (backpressure)', async () => {
-  let take = (): void => {};
-  const taken = new Promise<void>((resolve) => {
-    take = resolve;
-  });
+  const { promise: taken, resolve: take } = Promise.withResolvers<void>();
   let fed = 0;
   const service = await ConductorService.open(
     { name: 'lab', cluster: { settings: settingsFrom({}), seed: 1, executor: 'in-process' } },

@@ -16,6 +16,6 @@ const CASSANDRA_TOKENS: readonly (readonly [hex: string, token: string])[] = [
 
 describe('a key’s token is what Cassandra’s token() prints (rule 2)', () => {
   it.each(CASSANDRA_TOKENS)('for the bytes %s, it is %s', (hex, token) => {
-    expect(murmur3Token(Uint8Array.from(Buffer.from(hex, 'hex'))).toString()).toBe(token);
+    expect(murmur3Token(Uint8Array.fromHex(hex)).toString()).toBe(token);
   });
 });

@@ -91,11 +91,8 @@ describe('an IndexedDB disk (rule 34)', () => {
 
   // Clearing the whole origin is safe, because test files in one browser context run sequentially.
   it("reports 'disk-lost' when the site’s data is cleared while it is open", async () => {
-    let report = (_: LabError): void => undefined;
-    const reportedError = new Promise<LabError>((resolve) => {
-      report = resolve;
-    });
-    const session = await indexedDbDisk({ name: 'lost', startTimer, onError: (fault) => report(fault) }).open();
+    const { promise: reportedError, resolve: report } = Promise.withResolvers<LabError>();
+    const session = await indexedDbDisk({ name: 'lost', startTimer, onError: report }).open();
     await cdp().send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
     expect(await reportedError).toMatchObject({ code: 'disk-lost' });
     await expect(session.readMeta('m')).rejects.toMatchObject({ code: 'disk-lost' });

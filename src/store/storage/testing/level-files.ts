@@ -1,6 +1,6 @@
 // Copies LevelDB files between a node's disk and a directory, for corruption tests and for tests with real LevelDB.
 
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, readdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Disk } from '../disk/disk';
@@ -21,13 +21,10 @@ export function diskOf(files: readonly ExportedFile[]): Disk {
 
 /** Runs `use` on a temporary directory that holds these files, then removes the directory. */
 export async function inDirectory<T>(files: readonly ExportedFile[], use: (path: string) => Promise<T>): Promise<T> {
-  const path = await mkdtemp(join(tmpdir(), 'ringside-level-'));
-  try {
-    for (const [name, bytes] of files) await writeFile(join(path, name), bytes);
-    return await use(path);
-  } finally {
-    await rm(path, { recursive: true });
-  }
+  await using temporary = await mkdtempDisposable(join(tmpdir(), 'ringside-level-'));
+  const path = temporary.path;
+  for (const [name, bytes] of files) await writeFile(join(path, name), bytes);
+  return await use(path);
 }
 
 export async function readDirectory(path: string): Promise<ExportedFile[]> {

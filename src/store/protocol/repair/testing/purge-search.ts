@@ -1,7 +1,6 @@
 // Compares the real replica with the reference model in every reachable state of one key on two replicas. Only writes,
 // purges and restores are limited: the search follows reads and deliveries until they lead to no new state.
 import { hexOf } from '#base/bytes.ts';
-import { getOrInsert } from '#base/collections.ts';
 import type { Message } from '../../messages';
 import { type Sibling, sameSets } from '../../versions/version-set';
 import * as model from './purge-model';
@@ -72,7 +71,7 @@ export function searchPurges(limits: SearchLimits): { states: number; mismatches
 
       const mismatch = next.a.mismatch ?? next.b.mismatch ?? next.late.mismatch;
       if (mismatch === undefined) queue.push({ state: next, history: `${history}${description}; ` });
-      else getOrInsert(mismatches, mismatch, () => `${history}${description}: ${mismatch}`);
+      else mismatches.getOrInsertComputed(mismatch, () => `${history}${description}: ${mismatch}`);
     }
   }
   return { states: visited.size, mismatches: [...mismatches.values()] };
@@ -167,21 +166,23 @@ class Replicas {
     const seen = expected.seen.map(({ writer, timestampMs }) => `${writer}@${timestampMs}`);
     const purges = expected.purges.map(({ timestampMs, untilMs }) => `${timestampMs}<${untilMs}`);
     const contents = `${records} ${seen} ${purges} ${mismatch}`;
-    return getOrInsert(this.#all, contents, () => ({ id: this.#all.size, actor, disk, expected, mismatch }));
+    return this.#all.getOrInsertComputed(contents, () => ({ id: this.#all.size, actor, disk, expected, mismatch }));
   }
 
   empty(actor: string): Replica {
-    return getOrInsert(this.#renamed, actor, () =>
+    return this.#renamed.getOrInsertComputed(actor, () =>
       this.of(actor, real.withActor(new Map(), actor), model.EMPTY_REPLICA),
     );
   }
 
   renamed({ id, disk, expected }: Replica, actor: string): Replica {
-    return getOrInsert(this.#renamed, `${id} ${actor}`, () => this.of(actor, real.withActor(disk, actor), expected));
+    return this.#renamed.getOrInsertComputed(`${id} ${actor}`, () =>
+      this.of(actor, real.withActor(disk, actor), expected),
+    );
   }
 
   write(own: Replica, peer: Replica, request: Omit<model.ModelWrite, 'writer'>) {
-    return getOrInsert(this.#requests, `${own.id} ${peer.id} ${versionName(request)}`, () => {
+    return this.#requests.getOrInsertComputed(`${own.id} ${peer.id} ${versionName(request)}`, () => {
       const write = { ...request, writer: own.actor };
       const { disk, sent } = real.coordinate(own.disk, write);
       const expected = model.write(own.expected, write);
@@ -191,7 +192,7 @@ class Replicas {
   }
 
   read(own: Replica, peer: Replica) {
-    return getOrInsert(this.#requests, `${own.id} ${peer.id}`, () => {
+    return this.#requests.getOrInsertComputed(`${own.id} ${peer.id}`, () => {
       const { disk, sent, reply } = real.read(own.disk, peer.disk);
       const merged = model.merge(own.expected, peer.expected);
       const wrongResponse = reply?.outcome === 'ok' ? compare('returns', reply.siblings ?? [], merged) : 'fails';
@@ -209,13 +210,15 @@ class Replicas {
   /** Returns each distinct result of sending one replica's versions to another, with a path that leads to it. */
   deliver(from: Replica, to: Replica): ReadonlyMap<Replica, string> {
     const source = this.renamed(from, 'c');
-    return getOrInsert(this.#deliveries, `${source.id} ${to.id}`, () => {
+    return this.#deliveries.getOrInsertComputed(`${source.id} ${to.id}`, () => {
       const withRecord = model.receive(to.expected, source.expected);
       const withoutRecord = model.receive(to.expected, { ...source.expected, purges: [] });
-      const results = getOrInsert(this.#messages, source, () => real.messagesFrom(source.disk)).map((message) => {
-        const expected = message.kind === 'DeliverHint' ? withoutRecord : withRecord;
-        return [this.of(to.actor, real.receive(to.disk, [message]), expected), message.kind] as const;
-      });
+      const results = this.#messages
+        .getOrInsertComputed(source, () => real.messagesFrom(source.disk))
+        .map((message) => {
+          const expected = message.kind === 'DeliverHint' ? withoutRecord : withRecord;
+          return [this.of(to.actor, real.receive(to.disk, [message]), expected), message.kind] as const;
+        });
       return new Map(results);
     });
   }
