@@ -4,7 +4,7 @@ import { create } from '#simulator/lab/node-lab.ts';
 const KEY = 'cart:alice';
 
 for (const consistency of ['ap', 'cp', 'ca']) {
-  const lab = await create({ consistency, nodes: 5, n: 3 }, { seed: 1 });
+  await using lab = await create({ consistency, nodes: 5, n: 3 }, { seed: 1 });
   const { replicas } = await lab.put(KEY, ['pen']);
   const homeReplicas = replicas.filter(({ role }) => role === 'primary').map(({ node }) => node);
   for (const [dead, node] of [undefined, ...homeReplicas].entries()) {
@@ -16,5 +16,4 @@ for (const consistency of ['ap', 'cp', 'ca']) {
       `${consistency}, ${dead} of 3 replicas down: get ${get.outcome} ${JSON.stringify(get.siblings ?? [])}, put ${put.outcome}`,
     );
   }
-  await lab.close();
 }

@@ -40,6 +40,6 @@ export function outputPattern(shown: string): RegExp {
 /** A fragment may use `create` and a default `lab` without declaring them. */
 export function completeProgram(fragment: string): string {
   const imports = fragment.includes("from 'ringside-lab'") ? '' : "import { create } from 'ringside-lab';";
-  const lab = /\bconst lab\b/u.test(fragment) ? '' : 'const lab = await create({}, { seed: 1 });';
+  const lab = /\b(const|using) lab\b/u.test(fragment) ? '' : 'const lab = await create({}, { seed: 1 });';
   return [imports, lab, fragment].join('\n');
 }

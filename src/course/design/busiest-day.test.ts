@@ -28,12 +28,8 @@ async function play(index: number, moves?: readonly Move[], played = lesson): Pr
 }
 
 async function fromTrace<T>({ run }: NarratedStep, read: (trace: TraceLog) => T): Promise<T> {
-  const lab = await replay(run);
-  try {
-    return read(lab.trace);
-  } finally {
-    await lab.close();
-  }
+  await using lab = await replay(run);
+  return read(lab.trace);
 }
 
 describe('the system picture', () => {

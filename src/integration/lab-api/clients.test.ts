@@ -9,12 +9,8 @@ import { threePrograms } from '../testing/programs';
 const SEED = 5;
 
 async function inLab<T>(work: (lab: ObservableLab) => Promise<T>, config = {}): Promise<T> {
-  const lab = await create(config, { seed: SEED });
-  try {
-    return await work(lab);
-  } finally {
-    await lab.close();
-  }
+  await using lab = await create(config, { seed: SEED });
+  return await work(lab);
 }
 
 const writers = (lab: ObservableLab): (string | undefined)[] =>

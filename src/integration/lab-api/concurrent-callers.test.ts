@@ -106,3 +106,15 @@ describe('concurrent callers', () => {
     ]);
   });
 });
+
+it('`await using` closes a lab when its block throws', async () => {
+  const lab = await labAt(0);
+  const fail = async () => {
+    await using used = lab;
+    await used.put('cart', 'pen');
+    throw new Error('the program failed');
+  };
+
+  await expect(fail()).rejects.toThrow('the program failed');
+  await expect(lab.get('cart')).rejects.toMatchObject({ code: 'closed' });
+});

@@ -21,6 +21,13 @@ import type { ClusterView, ViewName } from '../../trace/views/views';
 import type { ClockPatch, DiskPatch, LinkPatch } from './fault-options';
 import type { LoadOptions } from './load-options';
 
+// A program must compile against these types even if its `lib` is older than `await using`.
+declare global {
+  interface SymbolConstructor {
+    readonly asyncDispose: unique symbol;
+  }
+}
+
 export type { MessageFate } from '../../cluster/conductor/commands/command';
 export type { ExecutorName } from '../../cluster/wire/executor';
 
@@ -259,6 +266,8 @@ export interface Lab extends Reader {
   on<Name extends keyof LabListeners>(event: Name, listener: LabListeners[Name]): () => void;
   /** Stops every node. Disks persist unless the lab runs in process. */
   close(): Promise<void>;
+  /** Closes the lab at the end of an `await using` block. Older browsers lack the symbol, and need `close`. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** A lab that exposes its trace to the UI. In a read-only tab, it mirrors the owning tab and rejects commands. */

@@ -461,6 +461,10 @@ export class ClusterLab implements ObservableLab {
     this.listeners.emit('status', this.current);
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   private endThrottle(): void {
     this.throttle?.end();
     this.throttle = undefined;

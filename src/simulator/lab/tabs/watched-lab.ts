@@ -185,4 +185,8 @@ export class WatchedLab implements ObservableLab {
     this.over.abort();
     return Promise.resolve();
   }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
 }
