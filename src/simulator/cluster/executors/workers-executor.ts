@@ -191,6 +191,7 @@ const failedStart = (spec: StartSpec, thrown: unknown): StartReport => ({
   loads: [],
   sent: [],
   nextAt: undefined,
+  staleTimeouts: [],
   busy: false,
   foreign: undefined,
   failure: { at: spec.at, code: thrown instanceof LabError ? thrown.code : 'crash', reason: thrownReason(thrown) },

@@ -31,9 +31,9 @@ describe('a node’s event queue', () => {
     const queue = new EventQueue();
     queue.push(event(10, 1, 0));
     expect(queue.popBefore(10)).toBeUndefined();
-    expect(queue.nextAt).toBe(10);
+    expect(queue.upcoming().nextAt).toBe(10);
     expect(queue.popBefore(11)).toBeDefined();
-    expect(queue.nextAt).toBeUndefined();
+    expect(queue.upcoming().nextAt).toBeUndefined();
   });
 
   it('drops obsolete timeout events to make room for new ones', () => {

@@ -51,7 +51,7 @@ export class EventQueue {
   readonly #isObsolete: (event: QueuedEvent) => boolean;
   #overloaded = false;
 
-  /** `isObsolete` identifies events that would have no effect, which the queue may discard early. */
+  /** `isObsolete` identifies events in lanes that would have no effect, which the queue may discard early. */
   constructor(limit = MAX_QUEUED_EVENTS, isObsolete: (event: QueuedEvent) => boolean = () => false) {
     this.#limit = limit;
     this.#isObsolete = isObsolete;
@@ -109,11 +109,17 @@ export class EventQueue {
     return taken;
   }
 
-  get nextAt(): LabTime | undefined {
-    let next = this.#queue.peek()?.at;
-    for (const { first } of this.#lanes)
-      if (first !== undefined && (next === undefined || first.at < next)) next = first.at;
-    return next;
+  /** Returns the time of the next event that is not obsolete, and the sorted times of the obsolete ones before it. */
+  upcoming(): { readonly nextAt: LabTime | undefined; readonly obsoleteAt: LabTime[] } {
+    let nextAt = this.#queue.peek()?.at;
+    const isEarlier = (at: LabTime): boolean => nextAt === undefined || at < nextAt;
+    const obsoleteAt: LabTime[] = [];
+    for (const lane of this.#lanes)
+      for (let i = 0, event = lane.first; event !== undefined && isEarlier(event.at); event = lane.at(++i)) {
+        if (this.#isObsolete(event)) obsoleteAt.push(event.at);
+        else nextAt = event.at;
+      }
+    return { nextAt, obsoleteAt: obsoleteAt.filter(isEarlier).sort((a, b) => a - b) };
   }
 }
 
@@ -137,6 +143,10 @@ class Lane<T> {
 
   get first(): T | undefined {
     return this.#events[this.#head];
+  }
+
+  at(index: number): T | undefined {
+    return this.#events[this.#head + index];
   }
 
   push(event: T): void {

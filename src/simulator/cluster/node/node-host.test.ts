@@ -34,6 +34,7 @@ const grant = (until: number, more: Partial<Grant> = {}): Grant => ({
   maxEvents: undefined,
   logged: 0,
   expect: 0,
+  skippedTimeouts: 0,
   commands: [],
   ...more,
 });

@@ -197,6 +197,7 @@ export class NodeHost {
       this.#advanceClockTo(grant.from);
       this.#window = { from: grant.from, commands: grant.logged };
       if (this.#pendingError !== undefined) throw this.#pendingError;
+      for (let i = 0; i < grant.skippedTimeouts; i++) this.#queue.popBefore(Number.POSITIVE_INFINITY);
       this.#applyCommands(grant);
       this.#queue.throwIfOverloaded();
       for (let left = grant.maxEvents ?? Number.POSITIVE_INFINITY; left > 0; left--) {
@@ -405,7 +406,7 @@ export class NodeHost {
   }
 
   // True for the timeout of a request that has finished. Most requests finish long before their timeouts, so dropping
-  // these keeps the queue small.
+  // these keeps the queue small, and the conductor need not wake the node for them.
   #isStaleTimeout(event: QueuedEvent): boolean {
     return event.kind === 'Timer' && 'request' in event.timer && this.#node?.isOver(event.timer.request) === true;
   }
@@ -432,12 +433,14 @@ export class NodeHost {
     const events = this.#events;
     this.#events = [];
     const replies = takeAll(this.#replies);
-    const nextAt = clampToNow(this.#queue.nextAt, this.#now);
+    const upcoming = this.#queue.upcoming();
+    const nextAt = upcoming.nextAt === undefined ? undefined : clampToNow(upcoming.nextAt, this.#now);
+    const staleTimeouts = upcoming.obsoleteAt.map((at) => clampToNow(at, this.#now));
     const busy = this.#node?.busy() ?? false;
     const isOnlyComparingRoots = busy && this.#node?.isOnlyComparingRoots();
     const loads = this.#loads.takeTallies();
     const vote = this.#node?.vote?.();
-    return { events, replies, loads, sent, nextAt, busy, isOnlyComparingRoots, vote, foreign, failure };
+    return { events, replies, loads, sent, nextAt, staleTimeouts, busy, isOnlyComparingRoots, vote, foreign, failure };
   }
 }
 
@@ -460,8 +463,7 @@ function isUntracedTimer(timer: Timer): boolean {
   return 'request' in timer && isMetricsOnly(timer.request);
 }
 
-const clampToNow = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
-  at === undefined || at >= now ? at : now;
+const clampToNow = (at: LabTime, now: LabTime): LabTime => (at < now ? now : at);
 
 const toHostFailure = (thrown: unknown, at: LabTime, { seed }: StartSpec): HostFailure => ({
   at,

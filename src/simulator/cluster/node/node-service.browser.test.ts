@@ -27,7 +27,7 @@ it('a node reports a timeout if expected messages never arrive, instead of runni
   const spec = startSpec(n1, settings, seed);
   expect(await service.handle({ kind: 'Start', spec, lab })).toMatchObject({ report: { failure: undefined } });
   const until = { window: 2, from: labTime(0), until: labTime(10), maxEvents: undefined, logged: 0, commands: [] };
-  const answer = service.handle({ kind: 'Run', grant: { ...until, expect: 3 } });
+  const answer = service.handle({ kind: 'Run', grant: { ...until, expect: 3, skippedTimeouts: 0 } });
   await clock.freeze(5 * 60_000);
   expect(await answer).toMatchObject({
     kind: 'Refused',

@@ -27,9 +27,11 @@ export const crashingBoot =
   (spec) => {
     const { node, writes, freshDisk } = prepareBoot(spec);
     let left = randomStream(spec.incarnation, `life of ${spec.self}`).integer(1, 2 * steps);
-    const step: typeof node.step = (...args) => {
-      if (left-- === 0) throw new Error('a step too many');
-      return node.step(...args);
+    const step: typeof node.step = (input, ...times) => {
+      // The host may skip a finished request's timeout, so it must not bring the crash closer.
+      const isStale = input.kind === 'Timer' && 'request' in input.timer && node.isOver(input.timer.request);
+      if (!isStale && left-- === 0) throw new Error('a step too many');
+      return node.step(input, ...times);
     };
     return { writes, freshDisk, node: { ...node, step } };
   };

@@ -58,6 +58,8 @@ export interface Grant {
    * How many messages the node must have received before it runs: all sent to it in earlier windows since its start.
    */
   readonly expect: number;
+  /** How many `staleTimeouts` of the node's last report have passed without a grant. The node discards them. */
+  readonly skippedTimeouts: number;
   /**
    * Commands to apply before the node's own events. They all have the same time, no later than `from`, unless they
    * accumulated while the node was paused.
@@ -93,8 +95,10 @@ export interface HostReport {
   readonly replies: readonly TimedReply[];
   readonly loads: readonly LoadTally[];
   readonly sent: readonly SentCount[];
-  /** Time of the node's next event, excluding messages that it has not received yet. */
+  /** Time of the node's next event, excluding `staleTimeouts` and messages that it has not received yet. */
   readonly nextAt: LabTime | undefined;
+  /** The sorted times before `nextAt` at which timeouts of finished requests fire. They have no effect. */
+  readonly staleTimeouts: readonly LabTime[];
   /** The node has a request, a storage access or a hint delivery under way. */
   readonly busy: boolean;
   readonly isOnlyComparingRoots?: boolean | undefined;

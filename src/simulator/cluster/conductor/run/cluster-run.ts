@@ -319,7 +319,8 @@ export class ClusterRun {
     if (this.#isConductorActionDue(from)) return yield* this.#runConductorAction(from);
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, this.#requestAt);
     const until = labTime(Math.min(from + links.lookaheadUs, barrier)); // no message sent in the window arrives in it
-    yield* runWindow(this.#state, roster.nodesDueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
+    const working = roster.nodesDueBefore(until).filter((record) => !roster.skipStaleTimeouts(record, until));
+    yield* runWindow(this.#state, working, { from, until, maxEvents: undefined }, this.#awaited);
     reportLabTime(until - this.#now);
     this.#advanceClockTo(until);
     return true;

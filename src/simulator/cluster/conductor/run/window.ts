@@ -21,10 +21,10 @@ export function* runWindow(
   const results: MaybePromise<HostReport>[] = [];
   let waits = false;
   for (const record of records) {
-    const { expect } = record;
+    const { expect, skippedTimeouts } = record;
     const commands = takeAll(record.pending);
     const { from, until, maxEvents } = span;
-    const grant: Grant = { window, from, until, maxEvents, logged: state.logged, expect, commands };
+    const grant: Grant = { window, from, until, maxEvents, logged: state.logged, expect, skippedTimeouts, commands };
     const result = state.executor.run(record.node, grant);
     results.push(result);
     if (!isPromise(result)) continue;

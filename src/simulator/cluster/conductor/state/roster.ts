@@ -1,5 +1,6 @@
 // The conductor's record of each node: its state, the time of its next event, and the commands queued for it.
 import { assert } from '#base/assert.ts';
+import { countUpTo } from '#base/collections.ts';
 import type { LabTime, NodeId } from '#base/ids.ts';
 import { LabError } from '#base/lab-error.ts';
 import type { JoinSpec, Vote } from '#store/protocol/membership/ring-state.ts';
@@ -25,6 +26,11 @@ export interface NodeRecord {
   nextSeq: number;
   /** Time of the node's next event, including incoming messages. Infinity if there is none or the node is down. */
   nextAt: number;
+  /** Time of the node's next event that is not one of its `staleTimeouts`. */
+  workAt: number;
+  /** From the node's last report, and how many of them have passed since. */
+  staleTimeouts: readonly LabTime[];
+  skippedTimeouts: number;
   /** Number of messages sent to the node since its last start. */
   expect: number;
   /** Commands to deliver to the node when it next runs. */
@@ -63,6 +69,9 @@ export class Roster {
       hasStored: false,
       nextSeq: 0,
       nextAt: Number.POSITIVE_INFINITY,
+      workAt: Number.POSITIVE_INFINITY,
+      staleTimeouts: [],
+      skippedTimeouts: 0,
       expect: 0,
       pending: [],
       busy: false,
@@ -127,6 +136,21 @@ export class Roster {
     return this.#records.filter((record) => !record.paused && record.nextAt < time);
   }
 
+  /**
+   * Lets the node's stale timeouts before `until` pass, if it has nothing else to do by then, which saves a round trip
+   * to its worker. Returns false if the node must run.
+   *
+   * Such timeouts still open a window. A program's `await` returns at the end of a window, so other boundaries would
+   * change the times of its later commands, and with them its trace.
+   */
+  skipStaleTimeouts(record: NodeRecord, until: LabTime): boolean {
+    if (record.workAt < until || record.pending.length > 0) return false;
+
+    record.skippedTimeouts = countUpTo(record.staleTimeouts, until - 1);
+    record.nextAt = Math.min(record.workAt, record.staleTimeouts[record.skippedTimeouts] ?? Number.POSITIVE_INFINITY);
+    return true;
+  }
+
   get busy(): boolean {
     return this.#records.some((record) => record.busy);
   }
@@ -164,7 +188,10 @@ export class Roster {
 
   /** REQUIRES: all reports of a window are applied before `expectSentMessages`, because this overwrites `nextAt`. */
   applyReport(record: NodeRecord, report: HostReport): void {
-    record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
+    record.workAt = report.nextAt ?? Number.POSITIVE_INFINITY;
+    record.nextAt = report.staleTimeouts[0] ?? record.workAt;
+    record.staleTimeouts = report.staleTimeouts;
+    record.skippedTimeouts = 0;
     record.busy = report.busy;
     record.vote = report.vote;
     record.isOnlyComparingRoots = report.isOnlyComparingRoots;
@@ -177,7 +204,7 @@ export class Roster {
       const record = this.#byId.get(to);
       if (record?.state !== 'live') continue;
       record.expect += count;
-      record.nextAt = Math.min(record.nextAt, earliestDue);
+      addWork(record, earliestDue);
     }
   }
 
@@ -185,8 +212,12 @@ export class Roster {
     if (record.state !== 'live') return;
     record.pending.push(command);
     if (command.kind === 'ChangeRing' || command.kind === 'Operate') record.busy = true; // until its next report
-    if ('at' in command) record.nextAt = Math.min(record.nextAt, command.at);
-    if (command.kind === 'Message')
-      record.nextAt = command.into.reduce((next, { due }) => Math.min(next, due), record.nextAt);
+    if ('at' in command) addWork(record, command.at);
+    if (command.kind === 'Message') for (const { due } of command.into) addWork(record, due);
   }
+}
+
+function addWork(record: NodeRecord, at: number): void {
+  record.workAt = Math.min(record.workAt, at);
+  record.nextAt = Math.min(record.nextAt, at);
 }
