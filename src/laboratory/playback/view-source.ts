@@ -13,6 +13,7 @@ import { frameClock } from '../browser/frame-clock';
 import { useIsImporting } from '../state/importing';
 import { useUiStore, type ViewPosition } from '../state/ui-store';
 import { clampPosition, viewAt } from '../state/view-at';
+import { LoadMeter } from './load-meter';
 import { playableUntil } from './rerun-playback';
 import { playbackOf } from './store';
 
@@ -31,9 +32,6 @@ export interface ShownView {
 const INTERVAL_MS = { normal: 110, quiet: 360, loaded: 1000 };
 /** If no event arrives for this long, the view refreshes without waiting for the rest of its interval. */
 const SETTLE_MS = 160;
-/** The lab counts as under load above this many recent events. The count decays with a half-life of `HALF_LIFE_MS`. */
-const LOADED_EVENTS = 250;
-const HALF_LIFE_MS = 500;
 
 export class ViewSource {
   private readonly listeners = new Set<() => void>();
@@ -47,7 +45,7 @@ export class ViewSource {
   /** The most notable kind of event since the last refresh. */
   private pending: 'background' | 'activity' | 'fault' = 'background';
   private isRoutineOnly = false;
-  private recent = { events: 0, atMs: 0 };
+  private readonly loadMeter = new LoadMeter();
 
   /** If `leader` is given, this view shows `lab` at the leader's time and does not drive the animation clock. */
   constructor(lab: ObservableLab, leader?: ObservableLab) {
@@ -102,7 +100,7 @@ export class ViewSource {
     const events = isLarge ? all.filter((event) => !isRoutine(event)) : all;
     this.isRoutineOnly &&= all.every(isRoutine);
     const load = isLarge ? events.filter(({ kind }) => kind !== 'VerdictLearned').length : events.length;
-    this.recent = { events: this.decayedEventCount() + load, atMs: performance.now() };
+    this.loadMeter.addEvents(load, this.lab.status(), performance.now());
     for (const event of events) {
       if (classOf(event) === 'fault') this.pending = 'fault';
       else if (this.pending === 'background' && severityOf(event) !== 'noise') this.pending = 'activity';
@@ -110,12 +108,8 @@ export class ViewSource {
     this.onStatus(this.lab.status());
   }
 
-  private decayedEventCount(): number {
-    return this.recent.events * 2 ** ((this.recent.atMs - performance.now()) / HALF_LIFE_MS);
-  }
-
   private isUnderLoad(): boolean {
-    return this.decayedEventCount() > LOADED_EVENTS;
+    return this.loadMeter.isLoaded(this.lastStatus, performance.now());
   }
 
   private onStatus(status: LabStatus): void {
@@ -140,7 +134,12 @@ export class ViewSource {
     const waitMs = this.refreshedAtMs + this.intervalMs() - performance.now();
     clearTimeout(this.timer);
     if (waitMs <= 0) this.refresh();
-    else this.timer = setTimeout(() => this.refresh(), Math.min(SETTLE_MS, waitMs + SETTLE_MS / 4));
+    else this.timer = setTimeout(() => this.refresh(), Math.min(this.settleMs(), waitMs + SETTLE_MS / 4));
+  }
+
+  /** While heavy traffic plays at full speed, a gap between events only means that the machine is slow. */
+  private settleMs(): number {
+    return this.isUnderLoad() && this.lastStatus.pace >= 1 ? Number.POSITIVE_INFINITY : SETTLE_MS;
   }
 
   private intervalMs(): number {
