@@ -17,15 +17,15 @@ import { PendingCalls } from './scheduling/pending-calls';
 
 /** How long to simulate, in wall-clock time, before yielding to the event loop. */
 const SLICE_MS = 10;
-/**
- * The same for nodes in workers, while playback updates are `MAX_TICK_MS` apart. Waiting for a worker already frees the
- * event loop, and each further slice would cost the page an update.
- */
-const WORKERS_SLICE_MS = 60;
 /** The shortest interval between playback updates, about one frame. Used while a request or repair is in progress. */
 const MIN_TICK_MS = 16;
 /** The longest interval between playback updates. The page interpolates between updates. */
 const MAX_TICK_MS = 125;
+/**
+ * Replaces `SLICE_MS` for nodes in workers, while playback updates are `MAX_TICK_MS` apart. Waiting for a worker already
+ * frees the event loop, and each further slice would cost the page an update.
+ */
+const WORKERS_SLICE_MS = MAX_TICK_MS;
 /** Maximum lab time to simulate before yielding to the event loop. Each such slice ends at a multiple of this value. */
 const MAX_SLICE_US = 1_000_000;
 /** How long `close` waits for the journal to finish writing. */
