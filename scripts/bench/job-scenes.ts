@@ -30,15 +30,22 @@ async function putAtOnce(): Promise<{ pressedMs: number; receivedMs: number }> {
 export const measureFirstPut = (checkout: string, { preparesDemo = true } = {}): Promise<Figures> =>
   withBenchPage(
     checkout,
-    async ({ page, address }) => {
+    async ({ page, address, measure }) => {
       // Both variants intercept the download, because interception itself slows every request.
       const neverLoads = { contentType: 'text/javascript', body: 'await new Promise(() => {});' };
       await page.route(/\/lesson-sources-[\w-]{8}\.js$/, (route) =>
         preparesDemo ? route.continue() : route.fulfill(neverLoads),
       );
-      await page.goto(address, { waitUntil: 'commit' });
-      const { pressedMs, receivedMs } = await page.evaluate(putAtOnce);
-      return { 'ms until Put can be pressed': pressedMs, 'ms until a node has the put': receivedMs };
+      let marks = { pressedMs: Number.NaN, receivedMs: Number.NaN };
+      const { browser } = await measure(async () => {
+        await page.goto(address, { waitUntil: 'commit' });
+        marks = await page.evaluate(putAtOnce);
+      });
+      return {
+        'ms until Put can be pressed': marks.pressedMs,
+        'ms until a node has the put': marks.receivedMs,
+        'ms of CPU until then': 1000 * browser,
+      };
     },
     { isFirstVisit: true },
   );
