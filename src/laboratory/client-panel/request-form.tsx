@@ -1,7 +1,7 @@
 // The active client's form: key, value, put/get/delete buttons and causal context.
 
 import { ChevronDown } from 'lucide-react';
-import type { FormEvent } from 'react';
+import { type FormEvent, useLayoutEffect, useRef } from 'react';
 import { quorumOptionsText } from '#simulator/trace/text/shared-text.ts';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { ignoreDoubleClick } from '../browser/single-click';
@@ -20,6 +20,7 @@ import { useUiStore } from '../state/ui-store';
 import type { ValueBox } from '../state/value-box';
 import { RequestQueueLine } from './request-queue-line';
 import { useClient, VALUE_INPUT_ID } from './use-client';
+import { isLongText } from './use-parsed-value';
 import { useViaText, ViaMenu, ViaMenuItems } from './via-menu';
 
 const TYPES = [
@@ -52,7 +53,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (canAct && !noKey && read.ok) void client.put();
+    if (canAct && !noKey) void client.put();
   };
 
   return (
@@ -114,7 +115,7 @@ export function QuickForm() {
   const canSend = useCanAct() && key !== '';
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (canSend && read.ok) void client.put();
+    if (canSend) void client.put();
   };
   const needsDelete = useShows('quick-delete');
   if (!useShows('requests')) return null;
@@ -190,16 +191,25 @@ function ClientMenu({ client: { name } }: ClientProps) {
   );
 }
 
+/** A long text fills the box anyway. A fixed size and the system's font make its layout several times cheaper. */
+const LONG_TEXT_CLASS = 'h-32 font-[monospace]! contain-strict';
+
 function ValueField({ client: { box, read, editValue } }: ClientProps) {
+  // React copies a controlled textarea's value into its children, and the browser then lays out all of it again.
+  const field = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => {
+    if (field.current !== null && field.current.value !== box.text) field.current.value = box.text;
+  }, [box.text]);
+
   return (
     <div data-in-row="" className="space-y-1">
       <TextArea
+        ref={field}
         id={VALUE_INPUT_ID}
         aria-label="Value"
         aria-invalid={!read.ok}
         placeholder={placeholderOf(box)}
         rows={1}
-        value={box.text}
         onChange={(text) => editValue({ text })}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
         onKeyDown={(event) => {
@@ -208,7 +218,7 @@ function ValueField({ client: { box, read, editValue } }: ClientProps) {
           event.currentTarget.form?.requestSubmit();
         }}
         spellCheck={false}
-        className="block max-h-32 min-h-8 resize-y py-1.5 field-sizing-content"
+        className={`block max-h-32 min-h-8 resize-y py-1.5 ${isLongText(box.text) ? LONG_TEXT_CLASS : 'field-sizing-content'}`}
       />
       {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}

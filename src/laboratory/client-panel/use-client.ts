@@ -5,7 +5,7 @@ import { lastResponseOf } from '#simulator/trace/projections/client-contexts.ts'
 import type { Actions } from '../actions/actions';
 import { toast } from '../browser/toast';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
-import { parseValueInput } from '../format/values';
+import { type ParsedValue, parseValueInput } from '../format/values';
 import type { ShownView } from '../playback/view-source';
 import { useShows } from '../screen/use-screen';
 import { type ClientForm, type ValueInput, withDraft } from '../state/client-form';
@@ -13,6 +13,7 @@ import { changeForm, useActiveClientForm } from '../state/clients';
 import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { type ValueBox, valueBoxOf } from '../state/value-box';
+import { useParsedValue } from './use-parsed-value';
 
 /** DOM id of the form's value box. */
 export const VALUE_INPUT_ID = 'client-value';
@@ -24,6 +25,7 @@ export function useClient() {
   const form = useActiveClientForm();
   const known = useViewSelector(({ view }) => lastResponseOf(view.requests, name, key));
   const box = useValueBox(name, key, form);
+  const read = useParsedValue(box);
 
   return {
     name,
@@ -36,7 +38,7 @@ export function useClient() {
     editKey: (typed: string) => setKey(typed, 'typing'),
     editValue: ({ text = box.text, type = box.type }: Partial<ValueInput>) =>
       changeForm(name, (before) => withDraft(before, key, { text, type, typed: true })),
-    ...clientRequestHandlers(actions, name, key, form, box),
+    ...clientRequestHandlers(actions, name, key, form, box, read),
   };
 }
 
@@ -60,10 +62,19 @@ function askForValue({ lacks }: ValueBox): void {
   document.getElementById(VALUE_INPUT_ID)?.focus();
 }
 
-/** Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. */
-export function clientRequestHandlers(actions: Actions, name: string, key: string, form: ClientForm, box: ValueBox) {
+/**
+ * Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. `read`
+ * may lag behind the box, so a put parses the box again.
+ */
+export function clientRequestHandlers(
+  actions: Actions,
+  name: string,
+  key: string,
+  form: ClientForm,
+  box: ValueBox,
+  read: ParsedValue = parseValueInput(box.text, box.type),
+) {
   const { blind } = form;
-  const read = parseValueInput(box.text, box.type);
   const options = blind ? { blind } : {};
   const selectKey = () => {
     const { select, stage, showsNodeDetails } = useUiStore.getState();
@@ -76,9 +87,10 @@ export function clientRequestHandlers(actions: Actions, name: string, key: strin
     read,
     put: async () => {
       if (box.lacks !== undefined) return askForValue(box);
-      if (!read.ok) return;
+      const latest = parseValueInput(box.text, box.type);
+      if (!latest.ok) return;
       selectKey();
-      await actions.put(name, key, read.value, options);
+      await actions.put(name, key, latest.value, options);
     },
     get: async () => {
       selectKey();
