@@ -301,7 +301,7 @@ function resolveShow(
 type CaptionRules = Readonly<Record<string, string | boolean>>;
 
 /** A lesson explains these in its own words, when it has introduced contexts. */
-const ON_REQUEST = ['write-replaces', 'conflict-accepted', 'outdated-stored'];
+const ON_REQUEST = ['write-replaces', 'conflict-accepted', 'changes-dropped', 'outdated-stored'];
 
 interface Focus {
   readonly key?: string | undefined;

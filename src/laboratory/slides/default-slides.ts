@@ -139,7 +139,8 @@ function notableCaptions(captions: readonly CaptionedBeat[], stageOf: StageOf): 
     if (kind === 'marked-down') return captions.slice(position - 2, position).some(isSuspicion) && isNew(kind);
     if (statement.kind === 'merkle-level') return statement.level === 1 || statement.isLast;
     if (request === undefined || topic !== 'request') return true;
-    if (kind === 'siblings-explained' || kind === 'conflict-accepted') return isNew(beat.text);
+    if (kind === 'siblings-explained' || kind === 'conflict-accepted' || kind === 'changes-dropped')
+      return isNew(beat.text);
     if (kind === 'write-succeeded' && rulesOf(stageOf(beat)).mechanism === 'storage' && isNew('write path'))
       return true;
 

@@ -165,6 +165,7 @@ const SELF_NAMING: readonly Statement['kind'][] = [
   'replica-repaired',
   'siblings-explained',
   'conflict-accepted',
+  'changes-dropped',
   'place-searched',
   'tables-out-of-range',
 ];

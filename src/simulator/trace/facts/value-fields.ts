@@ -13,9 +13,11 @@ const parsed = new WeakMap<ValueSummary, Fields | undefined>();
 export function fieldsOf(value: ValueSummary | undefined): Fields | undefined {
   if (value?.type !== 'json' || !value.preview.startsWith('{"') || !value.preview.endsWith('}')) return undefined;
 
-  if (!parsed.has(value)) parsed.set(value, new Map(flatten(JSON.parse(value.preview), [])));
+  if (!parsed.has(value)) parsed.set(value, fieldsOfObject(JSON.parse(value.preview)));
   return parsed.get(value);
 }
+
+export const fieldsOfObject = (object: object): Fields => new Map(flatten(object, []));
 
 function flatten(json: unknown, path: readonly string[]): readonly (readonly [string, string])[] {
   const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);

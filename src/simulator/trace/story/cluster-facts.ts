@@ -93,9 +93,19 @@ export class ClusterFacts {
     return { name, text: shortKey(name, this.view.versions.keys()).text };
   }
 
-  name(key: string, version: SiblingSummary): Named {
-    const text = versionName(this.view.versions.get(key), version);
+  /** If one of the versions `beside` it in a sentence has a name such as D2, it gets one too. */
+  name(key: string, version: SiblingSummary, beside: readonly SiblingSummary[] = []): Named {
+    const label = this.areNumbered(key, beside) ? this.valuedVersion(key, version)?.label : undefined;
+    const text = label ?? versionName(this.view.versions.get(key), version);
     return { id: versionId(version.dot), digest: version.value?.digest, text };
+  }
+
+  private valuedVersion(key: string, { dot, value }: SiblingSummary): VersionNode | undefined {
+    return value && this.view.versions.get(key)?.versions.get(versionId(dot));
+  }
+
+  private areNumbered(key: string, versions: readonly SiblingSummary[]): boolean {
+    return versions.map((each) => this.valuedVersion(key, each)).some((each) => each && each.name === each.label);
   }
 
   /** Adds the version's label to its name, for the sentence in which a client writes or reads it. */
@@ -105,16 +115,11 @@ export class ClusterFacts {
 
   /** If one of the siblings, or of the versions `beside` them in a sentence, has a name such as D2, they all get one. */
   names(key: string, siblings: readonly SiblingSummary[], beside: readonly SiblingSummary[] = []): readonly Named[] {
-    const versions = this.view.versions.get(key)?.versions;
-    const versionOf = ({ dot, value }: SiblingSummary) => value && versions?.get(versionId(dot));
-    const areNumbered = [...siblings, ...beside].map(versionOf).some((each) => each && each.name === each.label);
-    if (!areNumbered) return siblings.map((sibling) => this.name(key, sibling));
+    const all = [...siblings, ...beside];
+    if (!this.areNumbered(key, all)) return siblings.map((sibling) => this.name(key, sibling));
 
     return siblings
-      .map((sibling) => {
-        const own = this.name(key, sibling);
-        return { ...own, text: versionOf(sibling)?.label ?? own.text };
-      })
+      .map((sibling) => this.name(key, sibling, all))
       .sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true }));
   }
 

@@ -25,7 +25,7 @@ const MAX_LEAD_IN_US = 50_000;
 
 const EXPLANATIONS: Kinds = ['stale-read-explained', 'read-went-back', 'quorum-explained', 'merge-failed'];
 /** These follow a request's outcome even if it has had all its moments. */
-const CONSEQUENCES: Kinds = ['write-duplicated', 'conflict-accepted'];
+const CONSEQUENCES: Kinds = ['write-duplicated', 'conflict-accepted', 'changes-dropped'];
 /** With one of these, a request has left its coordinator. */
 const DEPARTURES: Kinds = ['write-stored', 'read-sent', 'newest-sent', 'request-queued'];
 /** With one of these, a forwarded write has not found its coordinator. */

@@ -19,6 +19,7 @@ import { deleteUndoneBy, fateOfVersion, sawOnlyDuplicate, survivesDelete } from 
 import type { RequestView } from '../views/views';
 import type { Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { findDroppedChanges } from './dropped-beats';
 import { tombstoneFate } from './fate-text';
 import type { ReadResult } from './statements/response-statements';
 import type { Statement, StatementOfKind } from './statements/statement';
@@ -223,7 +224,12 @@ export function explainSiblings(
     ];
   }
 
-  const conflict = { client, key: facts.keyName(key), later: facts.name(key, later), unseen: facts.name(key, unseen) };
+  const conflict = {
+    client,
+    key: facts.keyName(key),
+    later: facts.name(key, later, [unseen]),
+    unseen: facts.name(key, unseen, [later]),
+  };
   const by = facts.replacementOf(key, unseen.dot);
   const successor = by && by !== later && !covers(later.context, by.dot) ? facts.name(key, by) : undefined;
   const causes = { isBlind: later.context.length === 0, isUnanswered: unanswered !== undefined, successor };
@@ -307,7 +313,9 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
   };
 
   const hasSiblings = valuesOf(response).length > (op === 'put' ? 1 : 0) && siblings.length > 1;
-  return [success, ...(hasSiblings ? explainSiblings(key, siblings, facts, [node]) : explainConflict(request, facts))];
+  const conflict = hasSiblings ? explainSiblings(key, siblings, facts, [node]) : explainConflict(request, facts);
+  const dropped = findDroppedChanges(request, facts);
+  return [success, ...(dropped ? [caution(dropped, [node])] : []), ...conflict];
 }
 
 /** The coordinator cannot know that the other side of a partition has acknowledged a concurrent write. */
@@ -326,7 +334,11 @@ function explainConflict({ received: { key, request } }: StoryRequest, facts: Cl
   });
   if (other === undefined || facts.sidesSeparating(own.coordinator, other.coordinator) !== 2) return [];
 
-  const conflict = { key: facts.keyName(key), write: facts.name(key, own), other: facts.name(key, other) };
+  const conflict = {
+    key: facts.keyName(key),
+    write: facts.name(key, own, [other]),
+    other: facts.name(key, other, [own]),
+  };
   return [caution({ kind: 'conflict-accepted', ...conflict }, [own.coordinator, other.coordinator])];
 }
 

@@ -48,6 +48,7 @@ export const involvesSiblings = (statement: Statement): boolean =>
 
 const CONFLICTS: Kinds = [
   'conflict-accepted',
+  'changes-dropped',
   'siblings-explained',
   'siblings-stored',
   'siblings-from-retry',

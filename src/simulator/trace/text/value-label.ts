@@ -65,9 +65,19 @@ export function showsAllDifferences(value: ValueSummary, others: Values): boolea
  * fields. If two of them still look alike, they end in the start of their digests: `#3fa2`.
  */
 export function valueLabel(value: ValueSummary | undefined, others: Values, characters = labelRoom(value)): string {
-  if (value === undefined) return TOMBSTONE;
+  const { text, tagged } = labelsOf(value, others, characters);
+  return tagged ?? text;
+}
+
+/** `tagged` is set if `text` looks like the label of one of the `others`. */
+export function labelsOf(
+  value: ValueSummary | undefined,
+  others: Values,
+  characters: number,
+): { readonly text: string; readonly tagged?: string } {
+  if (value === undefined) return { text: TOMBSTONE };
   const whole = wholeLabel(value, characters);
-  if (whole !== undefined) return whole;
+  if (whole !== undefined) return { text: whole };
 
   const compared = [...others.filter((other) => other !== undefined).slice(-MAX_COMPARED_VALUES), value];
   const byDigest = new Map(compared.map((each) => [each.digest, contentOf(each)]));
@@ -76,10 +86,10 @@ export function valueLabel(value: ValueSummary | undefined, others: Values, char
 
   const shorten = shortenerOf(group, characters);
   const text = shorten(own);
-  if (group.every((other) => other === own || shorten(other) !== text)) return text;
+  if (group.every((other) => other === own || shorten(other) !== text)) return { text };
 
   const tag = ` #${value.digest.slice(0, DIGEST_DIGITS)}`;
-  return shortenerOf(group, characters - tag.length)(own) + tag;
+  return { text, tagged: shortenerOf(group, characters - tag.length)(own) + tag };
 }
 
 /** Chooses the parts that the values of a group show, and returns the function that writes each one's label. */

@@ -3,7 +3,7 @@
 import { versionId } from '../events/causality';
 import type { Dot, ValueSummary } from '../events/event';
 import type { KeyView, VersionNode } from '../views/views';
-import { labelRoom, type Values, valueLabel, wholeLabel } from './value-label';
+import { labelRoom, labelsOf, type Values, wholeLabel } from './value-label';
 
 export interface VersionLabel {
   /** `D2`, which also decides the colour. Undefined for a value without a version in the trace. */
@@ -11,6 +11,8 @@ export interface VersionLabel {
   /** `holder: ben, price: 95, …`, or `deleted` for a tombstone. Only a number can be longer than its room. */
   readonly text: string;
   readonly isWhole: boolean;
+  /** Set if `text` needs a hash to differ from another label. It is the text without that hash. */
+  readonly ambiguous?: string;
 }
 
 /**
@@ -31,11 +33,11 @@ export function versionLabel(
   if (whole !== undefined) return { name, text: whole, isWhole: true };
 
   const history = [...(key?.versions.values() ?? [])];
-  const text =
+  const { text, tagged } =
     version === undefined
-      ? valueLabel(value, beside ?? valuesOf(headsOf(history)), characters)
-      : valueLabel(version.value, valuesOf(comparedWith(version, history)), characters);
-  return { name, text, isWhole: false };
+      ? labelsOf(value, beside ?? valuesOf(headsOf(history)), characters)
+      : labelsOf(version.value, valuesOf(comparedWith(version, history)), characters);
+  return { name, text: tagged ?? text, isWhole: false, ...(tagged !== undefined && { ambiguous: text }) };
 }
 
 const valuesOf = (versions: readonly VersionNode[]): Values => versions.map(({ value }) => value);

@@ -33,11 +33,11 @@ export function versionName(key: KeyView | undefined, { dot, value }: Partial<Si
   return version?.name ?? valueName(key, value);
 }
 
-/** Returns `“pen”` or `D2 “holder: ben, …”`. */
+/** Returns `“pen”` or `D2 “holder: ben, …”`, or only `D2` if its label would read like another version's. */
 export function labelledName(key: KeyView | undefined, version: Partial<SiblingSummary>): string {
   const name = versionName(key, version);
   const label = versionLabel(key, version);
-  return name === label.name ? `${name} ${quoted(label.text)}` : name;
+  return name === label.name && label.ambiguous === undefined ? `${name} ${quoted(label.text)}` : name;
 }
 
 /**
@@ -69,7 +69,10 @@ export function putName(key: KeyView | undefined, { request, value }: Pick<Reque
   if (value === undefined) return 'a tombstone';
 
   const version = [...(key?.versions.values() ?? [])].find((each) => each.request === request);
-  return version === undefined ? quoted(versionLabel(key, { value }).text) : labelledName(key, version);
+  if (version !== undefined) return labelledName(key, version);
+
+  const { text, ambiguous } = versionLabel(key, { value });
+  return quoted(ambiguous ?? text);
 }
 
 /** For a list or a label, where a value needs no quotation marks. */

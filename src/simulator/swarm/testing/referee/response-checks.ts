@@ -8,6 +8,7 @@ import type { Named, StatementOf } from '#simulator/trace/story/statements/terms
 import type { Failure } from '#simulator/trace/story/statements/wording.ts';
 import type { Clock } from '#store/protocol/versions/clock.ts';
 import { hasSeen, idOf, type Operation, outcomeOf, type Version } from './client-history';
+import { droppedClaims } from './dropped-checks';
 import { areDistinct, areEqual, areSame, type Checks, type Claims, idsIn, idsOf, type Moment } from './moment';
 import { isQuorumRight, operationClaims } from './request-checks';
 
@@ -306,6 +307,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
       wereWrittenApart: [own, theirs].every(({ created }) => m.with({ at: created.at }).wasCut(there, here)),
     };
   },
+  'changes-dropped': droppedClaims,
   'siblings-explained': ({ client, later, unseen, isBlind, isUnanswered, successor }, m) => {
     const [one, other] = [m.version(later), m.version(unseen)];
     if (one === undefined || other === undefined) return { exist: false };

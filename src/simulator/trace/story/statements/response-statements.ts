@@ -2,7 +2,9 @@
 import type { NodeId } from '#base/ids.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import type { EventOf, Operation } from '../../events/event';
+import type { Change } from '../../facts/sibling-changes';
 import type { QuorumGap } from '../../facts/stale-reads';
+import { changeListText } from '../../text/change-text';
 import { type Undone, undoneText } from './fate-statements';
 import { type ClientOperation, operationText } from './request-statements';
 import { type KeyName, type Named, type Quorum, quorumText, versionsText, type Wording, writeText } from './terms';
@@ -79,6 +81,7 @@ export const RESPONSE_WORDINGS = {
     [`${writeText(other)} and ${writeText(write)}`, 'the two'].map(
       (what) => `Both sides have now accepted a write to ${key.text}, so ${what} conflict.`,
     ),
+  'changes-dropped': changesDroppedText,
   'siblings-explained': siblingsExplainedText,
   'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) => [
     `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once, on ${nodesText([...new Set(coordinators)])}.`,
@@ -221,6 +224,26 @@ function siblingsExplainedText(conflict: {
   return [
     `${client} ${wrote} without having read ${writeText(unseen)}, so neither replaces the other.`,
     `${client}’s write had not seen the other version, so neither replaces the other.`,
+  ];
+}
+
+/** `drops` has the changes to the common `ancestor` that `write` lacks, for each sibling that it replaces. */
+function changesDroppedText(put: {
+  write: Named;
+  ancestor: Named;
+  drops: readonly { readonly sibling: Named; readonly changes: readonly Change[] }[];
+}): Wording {
+  const { write, drops } = put;
+  const changes = drops.flatMap((drop) => drop.changes);
+  const isWholeValue = changes.every(({ path }) => path.length === 0);
+  const source = `, ${agree(changes, 'a change', 'changes')} made in ${versionsText(drops.map(({ sibling }) => sibling))}`;
+
+  return [
+    ...[2, 1].flatMap((count) => {
+      const sentence = `${write.text} drops ${changeListText(changes, count)}`;
+      return isWholeValue ? `${sentence}.` : [`${sentence}${source}.`, `${sentence}.`];
+    }),
+    `This put drops ${agree(changes, 'a change', 'changes')} that the siblings had made.`,
   ];
 }
 
