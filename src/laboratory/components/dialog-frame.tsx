@@ -11,6 +11,8 @@ interface DialogFrameProps {
   readonly description?: string;
   /** `full` uses the available window width, for side-by-side diagrams. */
   readonly wide?: boolean | 'full';
+  /** For a dialog that is shown to an audience. It has a large title, and fills a small window. */
+  readonly isProjected?: boolean;
   /** Focuses the body instead of its first control, so that the keyboard can scroll it. */
   readonly readOnly?: boolean;
   readonly onClose: () => void;
@@ -20,6 +22,15 @@ interface DialogFrameProps {
 }
 
 const WIDTHS = { false: 'max-w-lg', true: 'max-w-3xl', full: 'max-w-[82rem]' } as const;
+
+const PROJECTED = {
+  content: 'max-h-[calc(100dvh-0.75rem)]!',
+  header: 'items-center! small:px-3 small:py-1.5',
+  title: 'text-2xl! small:text-base!',
+  description: 'low:sr-only',
+  body: 'pb-3! small:px-3 small:pb-2!',
+  footer: 'small:px-3 small:py-1.5',
+};
 
 /** Keeps the dialog open when Escape is pressed in a `data-own-escape` field or during IME composition. */
 function letFieldHandleEscape(event: KeyboardEvent): void {
@@ -31,6 +42,7 @@ export function DialogFrame({
   title,
   description,
   wide = false,
+  isProjected = false,
   readOnly = false,
   onClose,
   children,
@@ -39,6 +51,7 @@ export function DialogFrame({
   const content = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
   useCloseWatcher(onClose);
+  const extra = (part: keyof typeof PROJECTED) => (isProjected ? PROJECTED[part] : '');
 
   const focusInitialElement = (event: Event) => {
     event.preventDefault();
@@ -57,13 +70,17 @@ export function DialogFrame({
           onOpenAutoFocus={focusInitialElement}
           onEscapeKeyDown={letFieldHandleEscape}
           {...(description === undefined ? { 'aria-describedby': undefined } : {})}
-          className={`outline-none fixed top-1/2 left-1/2 z-50 flex max-h-[min(90dvh,52rem)] w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 flex-col rounded-xl border border-line bg-panel shadow-raised ${WIDTHS[`${wide}`]}`}
+          className={`outline-none fixed top-1/2 left-1/2 z-50 flex max-h-[min(90dvh,52rem)] w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 flex-col rounded-xl border border-line bg-panel shadow-raised ${WIDTHS[`${wide}`]} ${extra('content')}`}
         >
-          <header className="flex items-start gap-3 px-5 pt-4 pb-3">
+          <header className={`flex items-start gap-3 px-5 pt-4 pb-3 ${extra('header')}`}>
             <div className="min-w-0 flex-1">
-              <Dialog.Title className="line-clamp-2 text-base font-semibold break-words">{title}</Dialog.Title>
+              <Dialog.Title className={`line-clamp-2 text-base font-semibold break-words ${extra('title')}`}>
+                {title}
+              </Dialog.Title>
               {description !== undefined && (
-                <Dialog.Description className="mt-0.5 text-ink-2">{description}</Dialog.Description>
+                <Dialog.Description className={`mt-0.5 text-ink-2 ${extra('description')}`}>
+                  {description}
+                </Dialog.Description>
               )}
             </div>
             <Dialog.Close asChild>
@@ -73,12 +90,14 @@ export function DialogFrame({
           <div
             ref={body}
             {...(readOnly ? { tabIndex: 0 } : {})}
-            className="min-h-0 flex-1 overflow-auto px-5 pt-1 pb-5 -outline-offset-2"
+            className={`min-h-0 flex-1 overflow-auto px-5 pt-1 pb-5 -outline-offset-2 ${extra('body')}`}
           >
             <ErrorBoundary name="This dialog">{children}</ErrorBoundary>
           </div>
           {footer !== undefined && (
-            <footer className="flex flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3">
+            <footer
+              className={`flex flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3 ${extra('footer')}`}
+            >
               {footer}
             </footer>
           )}

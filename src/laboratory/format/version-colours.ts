@@ -6,6 +6,9 @@ export const VERSION_COLOURS = 6;
 /** Returns the colour index of the version with a label such as `D3`. */
 export const versionColourIndex = (label: string): number => (Number(label.slice(1)) - 1) % VERSION_COLOURS;
 
+/** Orders labels such as `D2` and `D10` by age. Every view lists siblings in this order. */
+export const compareLabels = (a = 'D0', b = 'D0'): number => Number(a.slice(1)) - Number(b.slice(1));
+
 /** `ink` is for text and outlines, on `soft` or on the page. Without an index, the colours are neutral. */
 export const versionColours = (index: number | undefined): { readonly ink: string; readonly soft: string } =>
   index === undefined

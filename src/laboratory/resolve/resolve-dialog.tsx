@@ -1,6 +1,6 @@
 // Dialog that replaces a key's siblings with a chosen or merged value. Unless the client has just read them all, it first
 // reads every reachable replica.
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '#simulator/analysis/siblings/common-ancestor.ts';
 import type { ObservableLab, OperationResult, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
@@ -10,17 +10,16 @@ import { actorNotes } from '#simulator/trace/text/shared-text.ts';
 import { Button } from '../components/button';
 import { DialogFrame } from '../components/dialog-frame';
 import { TextArea } from '../components/fields';
-import { ScrollRegion } from '../components/scroll-region';
 import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { useCanAct } from '../context/page-context';
 import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vectorClockText } from '../format/values';
-import { VERSION_LOOK, versionVariables } from '../format/version-colours';
 import { useShows } from '../screen/use-screen';
 import { alternativeProposal, describeProposal, proposeMerge } from '../selectors/merge-proposal';
 import { formOf } from '../state/clients';
 import { useUiStore } from '../state/ui-store';
-import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
+import { SiblingCards } from './sibling-cards';
+import { describeUnseenVersions, dropsText, siblingsOf } from './sibling-text';
 
 const TYPES = [
   { value: 'string', label: 'text' },
@@ -72,7 +71,9 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
     () => (request === undefined ? undefined : findSiblingAncestry(lab, request)),
     [lab, request],
   );
-  const origins = useMemo(() => read && siblingOrigins(read, lab.trace.latest()), [lab, read]);
+  const history = lab.trace.latest().versions.get(keyName);
+  const cards = read === undefined ? [] : siblingsOf(read, siblings ?? [], history);
+  const dropsOf = (written: PlainValue) => dropsText(history, ancestry?.base, cards, written);
   const proposal = proposeMerge(siblings ?? [], ancestry);
   // A response lists only values, so the tombstones go last.
   const versions = (read?.siblings ?? []).toSorted(
@@ -87,6 +88,7 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
   const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
   const value = parseValueInput(merged.text, merged.type);
   const proposesDeletion = functionDeletes && edited === undefined;
+  const drops = value.ok && merged.text !== '' ? dropsOf(value.value) : undefined;
 
   const context = response?.context === undefined ? {} : { context: response.context };
   const closeAndPut = (chosen: PlainValue) => {
@@ -104,31 +106,27 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
     <DialogFrame
       title={`Resolve ${keyName}`}
       description={`The value that ${name} writes replaces all the versions shown here.`}
+      wide={hasNoConflict ? false : 'full'}
+      isProjected
       readOnly // otherwise Enter would replace the proposed merge with the first sibling
       onClose={onClose}
       footer={
         siblings === undefined ? undefined : hasNoConflict ? (
           <Button onClick={onClose}>Close</Button>
         ) : (
-          <>
-            <Button look={proposesDeletion ? 'primary' : 'plain'} disabled={!canAct} onClick={closeAndDeleteKey}>
-              Delete the key
-            </Button>
-            <Button
-              look={proposesDeletion ? 'plain' : 'primary'}
-              disabled={!canAct || !value.ok}
-              onClick={() => value.ok && closeAndPut(value.value)}
-            >
-              Put merged value
-            </Button>
-          </>
+          <PutControls
+            drops={drops}
+            proposesDeletion={proposesDeletion}
+            onDelete={closeAndDeleteKey}
+            onPut={value.ok ? () => closeAndPut(value.value) : undefined}
+          />
         )
       }
     >
       {siblings === undefined ? (
         <ReadAllStatus response={response} isPending={isPending} onRetry={readAll} />
       ) : (
-        <div className="space-y-4">
+        <div className="space-y-2">
           {hasNoConflict ? (
             <p role="status">
               {read?.merged === undefined
@@ -136,28 +134,15 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
                 : 'There is no conflict: the store merges the siblings automatically.'}
             </p>
           ) : (
-            <>
-              {ancestry?.base !== undefined && (
-                <div style={versionVariables(undefined)} className="px-2.5 text-xs">
-                  <p className="text-ink-2">Common ancestor</p>
-                  <SiblingValue value={ancestry.base} name="the common ancestor" />
-                </div>
-              )}
-              <SiblingChoice
-                siblings={siblings}
-                origins={origins}
+            <div className="grid gap-3 small:gap-2 low:grid-cols-[minmax(0,1fr)_27%]">
+              <SiblingCards
+                siblings={cards}
                 base={ancestry?.base}
+                dropsOf={dropsOf}
                 disabled={!canAct}
                 onEdit={(sibling) => setEdited(toValueInput(sibling))}
                 onKeep={closeAndPut}
               />
-              {toolResult !== undefined && ofFunction === undefined && (
-                <p role="status">
-                  {'problem' in toolResult
-                    ? `${toolResult.problem}, so your function’s result is not filled in.`
-                    : 'Your merge function deletes the key.'}
-                </p>
-              )}
               <MergedValueEditor
                 value={merged}
                 read={value}
@@ -166,9 +151,11 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
                 }
                 other={alternativeProposal(proposal)}
                 onChange={setEdited}
-              />
-              {tool !== undefined && <ToolButton tool={tool} siblings={readSiblings} />}
-            </>
+              >
+                {toolResult !== undefined && ofFunction === undefined && <NoToolValue result={toolResult} />}
+                {tool !== undefined && <ToolButton tool={tool} siblings={readSiblings} />}
+              </MergedValueEditor>
+            </div>
           )}
           {unseenWarning !== undefined && (
             <p role="status" className="break-words">
@@ -185,13 +172,59 @@ export function ResolveDialog({ tool, onClose }: { readonly tool?: MergeTool; re
   );
 }
 
+interface PutControlsProps {
+  /** Says which changes the merged value drops. */
+  readonly drops: string | undefined;
+  readonly proposesDeletion: boolean;
+  readonly onDelete: () => void;
+  /** Undefined while the merged value is invalid. */
+  readonly onPut: (() => void) | undefined;
+}
+
+function PutControls({ drops, proposesDeletion, onDelete, onPut }: PutControlsProps) {
+  const canAct = useCanAct();
+  const size = 'text-lg small:text-sm';
+
+  return (
+    <>
+      <p
+        aria-live="polite"
+        className="min-w-0 flex-1 text-2xl font-semibold break-words text-bad small:text-sm max-sm:basis-full max-sm:empty:sr-only"
+      >
+        {drops !== undefined && `This value ${drops}`}
+      </p>
+      <Button look={proposesDeletion ? 'primary' : 'plain'} className={size} disabled={!canAct} onClick={onDelete}>
+        Delete the key
+      </Button>
+      <Button
+        look={proposesDeletion ? 'plain' : 'primary'}
+        className={size}
+        disabled={!canAct || !onPut}
+        onClick={onPut}
+      >
+        Put merged value
+      </Button>
+    </>
+  );
+}
+
+function NoToolValue({ result }: { readonly result: MergeToolResult }) {
+  return (
+    <p role="status" className="text-sm">
+      {'problem' in result
+        ? `${result.problem}, so your function’s result is not filled in.`
+        : 'Your merge function deletes the key.'}
+    </p>
+  );
+}
+
 /** Shows nothing for binary siblings, which a merge function cannot take. */
 function ToolButton({ tool, siblings }: { readonly tool: MergeTool; readonly siblings: ReadSiblings }) {
   const isShown = useShows('debug-button');
   if (!isShown || siblings.values.some((value) => value instanceof Uint8Array)) return null;
 
   return (
-    <Button data-testid="debug-siblings" onClick={() => tool.open(siblings)}>
+    <Button size="small" className="ml-auto" data-testid="debug-siblings" onClick={() => tool.open(siblings)}>
       {tool.label}
     </Button>
   );
@@ -276,26 +309,28 @@ interface MergedValueProps {
   /** Another proposed value, and the text of the link that selects it. */
   readonly other: { readonly words: string; readonly value: PlainValue } | undefined;
   readonly onChange: (value: TypedValue) => void;
+  /** Further notes and controls, below the value. */
+  readonly children: ReactNode;
 }
 
 /** Editor for the value that replaces the siblings, prefilled with a proposed merge. */
-function MergedValueEditor({ value, read, about, other, onChange }: MergedValueProps) {
+function MergedValueEditor({ value, read, about, other, onChange, children }: MergedValueProps) {
   const isEmpty = value.text === '';
   const kind = read.ok ? `${read.as}${read.note === undefined ? '' : `. ${read.note}`}` : read.problem;
   return (
-    <div className="space-y-1.5">
-      <label htmlFor="merged" className="text-ink-2">
+    <div className="min-w-0 space-y-1.5">
+      <label htmlFor="merged" className="block text-lg leading-tight text-ink-2 small:text-xs">
         {about}
       </label>
       <TextArea
         id="merged"
-        rows={4}
+        rows={1}
         value={value.text}
         onChange={(typed) => onChange({ text: typed, type: value.type })}
         spellCheck={false}
-        className="block resize-y py-1.5"
+        className="block max-h-[5.5lh] resize-y py-1.5 text-[clamp(0.8125rem,min(1.6vw,3.4dvh),1.5rem)]! leading-snug field-sizing-content"
       />
-      <div className="flex items-center gap-2 text-xs">
+      <div className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs">
         <SegmentedControl
           small
           label="Merged value stored as"
@@ -304,84 +339,13 @@ function MergedValueEditor({ value, read, about, other, onChange }: MergedValueP
           onChange={(type) => onChange({ text: value.text, type })}
         />
         <span className={read.ok || isEmpty ? 'text-ink-2' : 'text-bad'}>{isEmpty ? 'type a value' : kind}</span>
+        {other !== undefined && (
+          <Button look="link" className="text-sm" onClick={() => onChange(toValueInput(other.value))}>
+            {other.words}
+          </Button>
+        )}
+        {children}
       </div>
-      {other !== undefined && (
-        <Button look="link" onClick={() => onChange(toValueInput(other.value))}>
-          {other.words}
-        </Button>
-      )}
     </div>
   );
 }
-
-interface SiblingChoiceProps {
-  readonly siblings: readonly PlainValue[];
-  readonly origins: SiblingOrigins | undefined;
-  /** The siblings' common ancestor, if known. */
-  readonly base: PlainValue | undefined;
-  readonly disabled: boolean;
-  readonly onKeep: (value: PlainValue) => void;
-  readonly onEdit: (value: PlainValue) => void;
-}
-
-/** Lists the siblings returned by a get. The user can keep one or copy it into the editor. */
-function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: SiblingChoiceProps) {
-  return (
-    <ul className="space-y-1.5">
-      {siblings.map((value, index) => {
-        const name = `sibling ${index + 1}`;
-        const about = [origins?.values[index], changesText(base, value)].filter((text) => text !== undefined);
-        return (
-          <li
-            key={name}
-            style={versionVariables(origins?.colours[index])}
-            className={`flex items-center gap-2 rounded-md border py-1 pr-1 pl-2.5 ${VERSION_LOOK}`}
-          >
-            <div className="min-w-0 flex-1 text-xs">
-              <SiblingValue value={value} name={name} />
-              {about.map((text) => (
-                <span key={text} className="block break-words text-ink-2">
-                  {text}
-                </span>
-              ))}
-            </div>
-            <Button look="quiet" aria-label={`Edit ${name}`} onClick={() => onEdit(value)}>
-              edit
-            </Button>
-            <Button disabled={disabled} aria-label={`Keep this: ${name}`} onClick={() => onKeep(value)}>
-              Keep this
-            </Button>
-          </li>
-        );
-      })}
-      {origins?.deletions.map((text) => (
-        <li key={text} className="rounded-md border border-line px-2.5 py-1.5 text-xs text-ink-2">
-          ✝ {text}
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-/** An object has one field on each line. Lines break between words, so that a number stays whole. */
-function SiblingValue({ value, name }: { readonly value: PlainValue; readonly name: string }) {
-  const { text, type } = toValueInput(value);
-  const fields = type === 'json' && text.startsWith('{"') ? Object.entries(value ?? {}) : undefined;
-  const lines = fields?.map(([field, json]) => `${field}: ${spacedJson(json)}`) ?? [
-    type === 'json' ? spacedJson(value) : text,
-  ];
-
-  return (
-    <ScrollRegion label={`Value of ${name}`} className="max-h-28 overflow-y-auto">
-      {lines.map((line) => (
-        <p key={line} translate="no" title={type} className="font-mono font-semibold break-words text-(--version)">
-          {line}
-        </p>
-      ))}
-    </ScrollRegion>
-  );
-}
-
-/** JSON on one line, with a space after each comma and colon. */
-const spacedJson = (json: unknown): string =>
-  JSON.stringify(json, undefined, 1).replace(/,\n */g, ', ').replace(/\n */g, '');

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '#simulator/lab/node-lab.ts';
 import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
-import { describeUnseenVersions, siblingOrigins } from './sibling-text';
+import { describeUnseenVersions, siblingsOf } from './sibling-text';
 
-it('sibling descriptions give the client, time and coordinator, including for tombstones', async () => {
+it('sibling descriptions give the client, time and route, including for tombstones', async () => {
   const lab = await create({}, { seed: 1 });
   const [first = '', second = '', third = ''] = preferenceListOf(lab.config, 'cart');
   await lab.partition([[first], [second], [third]]);
@@ -14,13 +14,12 @@ it('sibling descriptions give the client, time and coordinator, including for to
   const { request, siblings } = await lab.get('cart', { all: true });
   const view = lab.trace.latest();
   const read = view.requests.recent.get(request);
-  const { values, deletions } = read === undefined ? { values: [], deletions: [] } : siblingOrigins(read, view);
-  expect(siblings).toEqual(['ink', 'ink']);
-  expect(values.map((text) => text?.replace(/\d+\.\d{3} s/, 'TIME')).sort()).toEqual([
-    `D1, written by alice at TIME via ${first}`,
-    `D2, written by bob at TIME via ${second}`,
+  const cards = read === undefined ? [] : siblingsOf(read, siblings ?? [], view.versions.get('cart'));
+  expect(cards.map(({ label, value, origin }) => [label, value, origin?.replace(/\d+\.\d{3} s/, 'TIME')])).toEqual([
+    ['D1', 'ink', `written by alice at TIME via ${first}`],
+    ['D2', 'ink', `written by bob at TIME via ${second}`],
+    ['D3', undefined, `deleted by carol at TIME via ${third}`],
   ]);
-  expect(deletions).toEqual([expect.stringMatching(new RegExp(`^D3, deleted by carol at .* via ${third}$`))]);
   await lab.close();
 });
 

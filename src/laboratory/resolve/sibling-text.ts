@@ -1,45 +1,76 @@
 // Describes siblings for the resolve dialog: who wrote them, what they change, and which versions a read missed.
 
-import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
 import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
-import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
+import { type Change, changesFrom, droppedChanges, forkOf } from '#simulator/trace/facts/sibling-changes.ts';
+import { changeListText, pathText } from '#simulator/trace/text/change-text.ts';
+import { routeText } from '#simulator/trace/text/version-names.ts';
+import type { ClusterView, KeyView, RequestView, VersionNode } from '#simulator/trace/views/views.ts';
 import { clockText } from '../format/numbers';
-import { versionColourIndex } from '../format/version-colours';
+import { compareLabels, versionColourIndex } from '../format/version-colours';
 import { versionLabelsText } from '../selectors/key-summary';
-import { isJsonObject } from '../selectors/sibling-union';
 
 const MAX_NAMED_ITEMS = 4;
 const MAX_NAME_LENGTH = 24;
+const MAX_NAMED_DROPS = 3;
 
-export type SiblingOrigins = Readonly<ReturnType<typeof siblingOrigins>>;
+export interface Sibling {
+  readonly id: string;
+  /** Undefined for a tombstone. */
+  readonly value: PlainValue | undefined;
+  /** Such as `D2`. This, the colour and the origin are undefined if the view no longer has the version. */
+  readonly label: string | undefined;
+  readonly colour: number | undefined;
+  readonly origin: string | undefined;
+}
 
-export function siblingOrigins(read: RequestView, view: ClusterView) {
-  const siblings = read.siblings ?? [];
-  const key = view.versions.get(read.key);
-  const originText = ({ dot }: (typeof siblings)[number], verb: string): string | undefined => {
-    const version = key?.versions.get(versionId(dot));
-    if (version === undefined) return undefined;
-    const { label, client, coordinator, mintedAt, request } = version;
-    if (request === undefined) return `${label}, ${verb} before the trace began`;
-    return `${label}, ${verb}${client === undefined ? '' : ` by ${client}`} at ${clockText(mintedAt)} via ${coordinator}`;
-  };
+/** Returns the siblings that `read` found, oldest first. `values` are those of its response, which omits tombstones. */
+export function siblingsOf(
+  read: RequestView,
+  values: readonly PlainValue[],
+  key: KeyView | undefined,
+): readonly Sibling[] {
+  const found = read.siblings ?? [];
+  const valued = found.filter(({ value }) => value !== undefined);
 
-  const values = siblings.filter(({ value }) => value !== undefined);
-  const labels = values.map(({ dot }) => key?.versions.get(versionId(dot))?.label);
-  return {
-    /** Who wrote each value, in response order. An entry is undefined if the view no longer has that version. */
-    values: values.map((one) => originText(one, 'written')),
+  const siblings = found.map((sibling): Sibling => {
+    const id = versionId(sibling.dot);
+    const version = key?.versions.get(id);
+    return {
+      id,
+      value: values[valued.indexOf(sibling)],
+      label: version?.label,
+      colour: version && versionColourIndex(version.label),
+      origin: version && originText(version),
+    };
+  });
+  return siblings.toSorted((a, b) => compareLabels(a.label, b.label));
+}
 
-    /** The colour index of each value's version. */
-    colours: labels.map((label) => (label === undefined ? undefined : versionColourIndex(label))),
+function originText(version: VersionNode): string {
+  const { client, mintedAt, request, value } = version;
+  const verb = value === undefined ? 'deleted' : 'written';
+  if (request === undefined) return `${verb} before the trace began`;
+  return `${verb}${client === undefined ? '' : ` by ${client}`} at ${clockText(mintedAt)} ${routeText(version)}`;
+}
 
-    /** Origins of tombstone siblings, which have no value in the response. */
-    deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originText(one, 'deleted') ?? []),
-  };
+/** Such as `drops city: Paris`. Undefined if `written` keeps every change, or if the siblings' ancestor is unknown. */
+export function dropsText(
+  key: KeyView | undefined,
+  base: PlainValue | undefined,
+  siblings: readonly Sibling[],
+  written: PlainValue,
+): string | undefined {
+  const ids = siblings.map(({ id }) => id);
+  if (base === undefined || key === undefined || forkOf(key, ids) === undefined) return undefined;
+  if (written instanceof Uint8Array) return undefined;
+
+  const values = siblings.map(({ value }) => value);
+  const changes = droppedChanges(base, values, written).flat();
+  return changes.length === 0 ? undefined : `drops ${changeListText(changes, MAX_NAMED_DROPS)}`;
 }
 
 /**
@@ -66,50 +97,23 @@ export function describeUnseenVersions(read: RequestView, view: ClusterView): st
 /** Describes a sibling's changes to the common ancestor, e.g. `adds "ink", removes "pen"`. Undefined if none. */
 export function changesText(before: PlainValue | undefined, after: PlainValue): string | undefined {
   if (before === undefined) return undefined;
-  const { added, removed, changed } = changesOf(before, after);
+
+  const changes = changesFrom(before, after);
+  const namesOf = (matches: (change: Change) => boolean) => changes.filter(matches).map(nameOf);
   const parts = [
-    ['adds', added],
-    ['removes', removed],
-    ['changes', changed],
+    ['adds', namesOf((change) => change.before === undefined)],
+    ['removes', namesOf((change) => change.after === undefined)],
+    ['changes', namesOf((change) => change.before !== undefined && change.after !== undefined)],
   ] as const;
   const phrases = parts.flatMap(([verb, names]) => (names.length === 0 ? [] : [`${verb} ${listNames(names)}`]));
   return phrases.length === 0 ? undefined : phrases.join(', ');
 }
 
-function changesOf(before: PlainValue, after: PlainValue): Record<'added' | 'removed' | 'changed', readonly string[]> {
-  const oldParts = indexPartsForDiff(before, after);
-  const newParts = indexPartsForDiff(after, before);
-  if (oldParts === undefined || newParts === undefined)
-    return {
-      added: [],
-      removed: [],
-      changed: toJsonText(before) === toJsonText(after) ? [] : [`${toJsonText(before)} to ${toJsonText(after)}`],
-    };
-  return {
-    added: [...newParts.keys()].filter((name) => !oldParts.has(name)),
-    removed: [...oldParts.keys()].filter((name) => !newParts.has(name)),
-    changed: [...newParts]
-      .filter(([name, text]) => oldParts.has(name) && oldParts.get(name) !== text)
-      .map(([name]) => name),
-  };
+function nameOf({ path, before, after }: Change): string {
+  const last = path.at(-1);
+  if (last === undefined) return `${before} to ${after}`;
+  return 'item' in last ? last.item : pathText(path);
 }
-
-/**
- * Maps each array item (by id, or else by JSON text) or object field (by name) of `value` to its JSON text. Returns
- * undefined unless `value` and `other` are both arrays or both objects.
- */
-function indexPartsForDiff(value: PlainValue, other: PlainValue): ReadonlyMap<string, string> | undefined {
-  if (Array.isArray(value) && Array.isArray(other)) {
-    const field = findIdentityField([value, other]);
-    return new Map(
-      value.map((item) => [field === undefined ? toJsonText(item) : itemIdOf(item, field), toJsonText(item)]),
-    );
-  }
-  if (!isJsonObject(value) || !isJsonObject(other)) return undefined;
-  return new Map(Object.entries(value).map(([field, part]) => [field, toJsonText(part)]));
-}
-
-const toJsonText = (value: unknown): string => JSON.stringify(value) ?? '';
 
 const listNames = (names: readonly string[]): string => {
   const phrases = names.slice(0, MAX_NAMED_ITEMS).map((name) => truncateMiddle(name, MAX_NAME_LENGTH));

@@ -40,7 +40,7 @@ it('findResurrected lists the removed items that a merge result brings back', ()
 it('a sibling’s changes from the common ancestor are described in words', () => {
   expect(changesText(['pen', 'ink'], ['ink', 'cup'])).toBe('adds "cup", removes "pen"');
   expect(changesText({ qty: 1, city: 'Rome' }, { qty: 2, city: 'Rome' })).toBe('changes qty');
-  expect(changesText([{ id: 1, n: 1 }], [{ id: 1, n: 2 }])).toBe('changes 1');
+  expect(changesText([{ id: 1, n: 1 }], [{ id: 1, n: 2 }])).toBe('changes 1.n');
   expect(changesText(10, 12)).toBe('changes 10 to 12');
   expect([changesText(undefined, 1), changesText([1], [1])]).toEqual([undefined, undefined]);
 });

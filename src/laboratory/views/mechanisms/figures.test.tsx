@@ -546,7 +546,7 @@ describe('the figures of data', () => {
       await mount(<ResolveDialog onClose={() => undefined} />, { lab, ui, window: [390, 700] });
       await expect
         .poll(() => textsOf('li p'))
-        .toEqual(expect.arrayContaining(['holder: "ben"', 'price: 95', 'price: 80']));
+        .toEqual(expect.arrayContaining(['holder: ben', 'price: 95', 'price: 80']));
       await screenshot('resolve');
       expect(textProblems()).toEqual([]);
     });

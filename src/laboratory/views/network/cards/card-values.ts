@@ -2,6 +2,7 @@
 
 import type { NodeId } from '#base/ids.ts';
 import { isLoadRequest } from '#base/load-request-ids.ts';
+import { compareLabels } from '#laboratory/format/version-colours.ts';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
 import { labelRoom } from '#simulator/trace/text/value-label.ts';
 import type { ClusterView, VersionNode } from '#simulator/trace/views/views.ts';
@@ -56,7 +57,8 @@ const NAME_CHARACTERS = 4;
 export function versionsHeld(state: KeyState, node: NodeId) {
   const { status, holds } = replicaStatus(state, node);
   const hints = state.hints.filter(({ holder }) => holder === node);
-  const versionsOf = (ids: Iterable<string>) => [...ids].flatMap((id) => state.key?.versions.get(id) ?? []);
+  const versionsOf = (ids: Iterable<string>) =>
+    [...ids].flatMap((id) => state.key?.versions.get(id) ?? []).sort((a, b) => compareLabels(a.label, b.label));
 
   return { status, hints, stored: versionsOf(holds), hinted: versionsOf(new Set(hints.flatMap(({ holds }) => holds))) };
 }
