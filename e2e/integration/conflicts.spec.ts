@@ -33,8 +33,8 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
   await page.keyboard.type('conflict');
   await press('Enter');
   await expect(dialog.getByRole('listitem')).toHaveCount(2);
-  await expect(dialog).toContainText(/D1, written at [\d.]+ s via n1/);
-  await expect(dialog).toContainText(/D2, written at [\d.]+ s via n4/);
+  await expect(dialog).toContainText(/D1.*written at [\d.]+ s via n1/);
+  await expect(dialog).toContainText(/D2.*written at [\d.]+ s via n4/);
   await dialog.getByRole('button', { name: 'Put merged value' }).press('Enter');
   await expect(dialog).toBeHidden();
   await expect.poll(hasPlace).toBe(true);
@@ -88,7 +88,7 @@ test('the command palette finds actions by common synonyms', async ({ page }) =>
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('every Resolve button responds to a tap, and adjacent controls do not intercept taps', {
+  test('Resolve responds to a tap, and adjacent controls do not intercept taps', {
     tag: '@nightly',
   }, async ({ page }) => {
     await openQuiet(page);
@@ -99,12 +99,10 @@ test.describe('on a phone', () => {
     });
     await viewTab(page, 'Story').tap();
     const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
-    for (const place of [page.getByTestId('known'), operations(page).last()]) {
-      await place.getByRole('button', { name: 'Resolve…' }).tap();
-      await expect(dialog).toBeVisible();
-      await dialog.getByRole('button', { name: 'Close' }).tap();
-      await expect(dialog).toBeHidden();
-    }
+    await page.getByRole('button', { name: 'Resolve…' }).tap();
+    await expect(dialog).toBeVisible();
+    await dialog.getByRole('button', { name: 'Close' }).tap();
+    await expect(dialog).toBeHidden();
     // A line that has scrolled out of the list would count as lying beneath the form.
     await page.getByRole('region', { name: 'Story' }).evaluate((list) => list.scrollTo(0, 0));
     for (const part of ['Story', 'Versions']) {

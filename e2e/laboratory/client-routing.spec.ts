@@ -16,7 +16,7 @@ test('Resolve… and the palette’s Get use the client’s side of a partition'
   await clientTab(page, 'laptop').click();
   await chooseVia(page, 'n4');
   await putByHand(page, 'cart:alice', 'ink');
-  await client(page).getByRole('button', { name: 'Resolve…' }).click();
+  await page.getByText('Resolve…', { exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Keep this: sibling 2' }).click();
   await expect.poll(answered).toHaveLength(4);
   await runCommand(page, 'Get cart:alice');

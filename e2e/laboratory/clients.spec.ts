@@ -62,7 +62,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await expect(versionWrittenBy('laptop')).toHaveCount(1);
 
   await expect(value).toHaveValue('');
-  await client(page).getByRole('button', { name: 'Resolve…' }).click();
+  await page.getByText('Resolve…', { exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(/ink.*mug/);
   await page.keyboard.press('Enter'); // it must not choose a sibling
   await page.getByRole('button', { name: 'Put merged value' }).click();

@@ -289,7 +289,7 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await showDetails(page);
   await expect(page.locator('[data-version][data-status=sibling]')).toHaveCount(2);
 
-  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
+  await page.getByRole('button', { name: 'Resolve…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
   const colourOf = (element: Locator) => element.evaluate((each) => getComputedStyle(each).color);
   for (const value of ['left', 'right'])

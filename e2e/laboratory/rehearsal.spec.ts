@@ -117,7 +117,7 @@ for (const speed of ['quickly', 'slowly'] as const)
         'n1 returns both “pen, ink, map” and “pen, ink, cup” to phone, which must merge these siblings.',
       );
 
-      await client(page).getByRole('button', { name: 'Resolve…' }).click();
+      await page.getByText('Resolve…', { exact: true }).click();
       await press('Put merged value');
       await expect(operations(page).last()).toContainText(/^phone put.*ok/);
       const last = await inPage(page, (lab) => [...lab.view('requests').recent.values()].at(-1)?.siblings);

@@ -199,7 +199,7 @@ test('a delete concurrent with a write is shown as a sibling and can be resolved
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await press('Get');
   await expect(operations(page).last()).toContainText('1 value, 1 deletion');
-  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
+  await page.getByText('Resolve…', { exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete the key' }).click();
   await expect(operations(page).last()).toContainText(/delete .*ok/);
   await toggleLine(operations(page).last(), true);

@@ -10,6 +10,7 @@ import { useShows } from '../screen/use-screen';
 import { holdsValue, withValue } from '../state/client-form';
 import { changeForm, openResolveDialog } from '../state/clients';
 import { useIsRestoring } from '../state/restoring';
+import { ResolveOffer } from '../views/common/resolve-offer';
 import { describeCausalContext, isBehindStoredClock } from './causal-context-text';
 import type { useClient } from './use-client';
 
@@ -42,12 +43,12 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
     <p className={`text-xs break-words ${hasSiblings ? 'text-warn' : 'text-ink-2'}`} data-testid="known">
       {known === undefined || hasSiblings || form.blind ? <GlossaryText text={text} /> : text}
       {hasSiblings && (
-        <>
+        <ResolveOffer place="form">
           {' · '}
           <Button look="link" disabled={!canAct} onClick={() => openResolveDialog({ key })} data-testid="resolve">
             Resolve…
           </Button>
-        </>
+        </ResolveOffer>
       )}
       {showsUserText && received !== undefined && !holdsValue(box, received) && (
         <>

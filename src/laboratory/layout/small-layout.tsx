@@ -1,10 +1,12 @@
 // The laboratory, an exercise or a finished lesson in a small window. A narrow window stacks the card, the stage and a
 // form of one row. A low one, such as a phone held sideways, puts the card and the form beside the stage, as a lesson does.
 
+import { prefetchedComponent } from '../browser/lazy-component';
 import { QuickForm } from '../client-panel/request-form';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useViewSelector } from '../context/lab-context';
 import { useScreenSlots } from '../context/screen-slots';
+import { useNarration } from '../context/use-narration';
 import { WelcomeCard } from '../help/welcome-card';
 import { useReplay } from '../playback/rerun-playback';
 import { useScreen, useShows } from '../screen/use-screen';
@@ -13,6 +15,8 @@ import { NetworkDiagram } from '../views/network-diagram';
 import { HistoryBanner } from './lab-layout';
 import { NarratedStage } from './narrated-stage';
 import { StagePanel } from './stage-panel';
+
+const ResolveBar = prefetchedComponent(async () => (await import('../client-panel/resolve-bar')).ResolveBar);
 
 export function SmallLayout() {
   const { Card, FaultControls } = useScreenSlots();
@@ -23,12 +27,15 @@ export function SmallLayout() {
   const hasSmallNetwork = useShows('small-ring');
   const hasFaults = useShows('fault-controls');
   const hasQuickForm = useShows('quick-form');
+  // The Overview has Resolve beside the client, and a bar that came and went would move its nodes.
+  const isOverview = useNarration((story) => story.stage === 'ring');
   const hasTitle = useReplay() === 'title';
   const live = useViewSelector((shown) => shown.live);
 
   const form = (
     <ErrorBoundary name="The client form" look="bar">
       {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
+      {live && hasQuickForm && !isOverview && <ResolveBar />}
     </ErrorBoundary>
   );
   // Below a card, the stage of a narrow window is as low as that of a low one.

@@ -17,15 +17,13 @@ import { Button } from '../components/button';
 import { GlossaryText } from '../components/glossary-text';
 import { WholeValue } from '../components/whole-value';
 import { useViewSelector } from '../context/lab-context';
-import { useCanAct } from '../context/page-context';
 import { clockText, durationText } from '../format/numbers';
 import { vectorClockText } from '../format/values';
 import { MessagesButton } from '../request-details/messages-button';
 import { ReplicaTable } from '../request-details/replica-table';
 import { useShows } from '../screen/use-screen';
 import { adviceForMissedQuorum } from '../selectors/quorum-shortfall';
-import { hasConflict, verdictOf } from '../selectors/request-summary';
-import { openResolveDialog } from '../state/clients';
+import { verdictOf } from '../selectors/request-summary';
 import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { WhyButton } from '../views/why/why-button';
@@ -101,7 +99,6 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
           <Explanation request={request} anomaly={anomaly} />
           {meanwhile !== '' && <p data-meanwhile="">{meanwhile}</p>}
           {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
-          <ResolveButton request={request} />
         </div>
       )}
       {isSelected && <StepList steps={steps} currentId={currentId} />}
@@ -281,16 +278,4 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
   const advice = useViewSelector(({ view }) => adviceForMissedQuorum(request, view));
   const isWanted = useShows('view-actions'); // an exercise may ask for the failure
   return advice === undefined || !isWanted ? null : <p>{advice}</p>;
-}
-
-function ResolveButton({ request }: { readonly request: RequestView }) {
-  const canAct = useCanAct();
-  const hasForm = useShows('client-form'); // the recipient of a shared run has none
-  if (!hasConflict(request) || !(hasForm || canAct)) return null;
-
-  return (
-    <Button size="small" disabled={!canAct} onClick={() => openResolveDialog(request)}>
-      Resolve…
-    </Button>
-  );
 }

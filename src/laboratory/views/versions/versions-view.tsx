@@ -12,6 +12,7 @@ import { useShows } from '../../screen/use-screen';
 import { openResolveDialog } from '../../state/clients';
 import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
+import { ResolveOffer } from '../common/resolve-offer';
 import { useSubject } from '../common/use-subject';
 import { ViewFrame } from '../common/view-frame';
 import { KeyChooser } from './key-chooser';
@@ -89,9 +90,11 @@ function KeyVersions({ name }: { readonly name: string }) {
 function ResolveButton({ name }: { readonly name: string }) {
   const canAct = useCanAct();
   return (
-    <Button look="primary" disabled={!canAct} onClick={() => openResolveDialog({ key: name })}>
-      Resolve…
-    </Button>
+    <ResolveOffer place="versions">
+      <Button look="primary" disabled={!canAct} onClick={() => openResolveDialog({ key: name })}>
+        Resolve…
+      </Button>
+    </ResolveOffer>
   );
 }
 

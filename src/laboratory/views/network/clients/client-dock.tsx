@@ -3,6 +3,8 @@ import { Bot, Car, Laptop, Monitor, Refrigerator, Smartphone, Tablet, User, Watc
 import { type ButtonHTMLAttributes, Fragment, type HTMLAttributes } from 'react';
 import { useCanAct } from '#laboratory/context/page-context.tsx';
 import { openResolveDialog } from '#laboratory/state/clients.ts';
+import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { ResolveOffer } from '../../common/resolve-offer';
 import type { Point } from '../../picture/geometry/ring-geometry';
 import { WhyButton } from '../../why/why-button';
 import { ValueChip } from '../cards/value-chip';
@@ -192,17 +194,21 @@ function Slot({ slot, dock: { client, others, lines } }: { readonly slot: DockSl
 }
 
 function ResolveButton({ client }: { readonly client: ClientAnnotation }) {
+  const isChosen = useUiStore((ui) => ui.client === client.name);
   if (!useCanAct()) return null;
 
   return (
-    <button
-      type="button"
-      data-controls=""
-      aria-label={`Resolve the siblings that ${client.name} received`}
-      className="h-[1.45em] min-h-0! min-w-0! shrink-0 rounded-full bg-accent px-[0.45em] font-semibold text-accent-ink hover:brightness-110"
-      onClick={() => openResolveDialog({ key: client.key, client: client.name })}
-    >
-      Resolve…
-    </button>
+    <ResolveOffer place={isChosen ? 'chosen-client' : 'client'}>
+      <button
+        data-testid="resolve"
+        type="button"
+        data-controls=""
+        aria-label={`Resolve the siblings that ${client.name} received`}
+        className="h-[1.45em] min-h-0! min-w-0! shrink-0 rounded-full bg-accent px-[0.45em] font-semibold text-accent-ink hover:brightness-110"
+        onClick={() => openResolveDialog({ key: client.key, client: client.name })}
+      >
+        Resolve…
+      </button>
+    </ResolveOffer>
   );
 }
