@@ -8,7 +8,6 @@ import type { Settings } from '#simulator/trace/events/event.ts';
 import { isCutEitherWay, isDown } from '#simulator/trace/facts/faults.ts';
 import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
-import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { OnSlide, useHiddenParts, useScreen, useShows } from '../../screen/use-screen';
 import { useProbe } from '../common/pointed-node';
@@ -33,6 +32,8 @@ export interface PlacementModel extends WalkModel {
   readonly ring: Ring;
   /** Undefined without a key. */
   readonly placement: Placement | undefined;
+  /** The node from which those in `cutOff` are cut off. */
+  readonly seenFrom: NodeId | undefined;
   /** The replication factor. */
   readonly n: number;
   readonly isPerDatacenter: boolean;
@@ -59,10 +60,17 @@ export function usePlacement(): PlacementModel {
   const isAsked = useScreen(({ guide }) => guide?.hidesNewReplicas === true);
   const isSecret = hidden.includes('preference-list') || (isAsked && !view.versions.has(key ?? ''));
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');
-  const fallbacks = useStableValue(hasFallbacks ? fallbacksOf(view, key, followed) : []);
+  const allFallbacks = hasFallbacks ? fallbacksOf(view, key, followed) : [];
   const down = useStableValue(ring.nodes.filter((node) => isDown(view, node)));
+
+  // Each side of a partition walks the ring differently, so the figure takes one node's view.
   const request = timed?.key === key && !isSecret ? timed : undefined;
-  const cutOff = useStableValue(ring.nodes.filter((node) => isUnreachable(view, node, request, fallbacks)));
+  const walker = request?.coordinator ?? allFallbacks[0];
+  const isCutOff = (node: NodeId) => walker !== undefined && isCutEitherWay(view, walker, node);
+  const cutOff = useStableValue(ring.nodes.filter(isCutOff));
+  const fallbacks = useStableValue(allFallbacks.filter((node) => !isCutOff(node)));
+  const seenFrom = cutOff.length > 0 ? walker : undefined;
+
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isOnSlide = useContext(OnSlide);
   const canProbe = useShows('mechanisms') && !isGuided && !isOnSlide;
@@ -74,6 +82,7 @@ export function usePlacement(): PlacementModel {
       ring,
       down,
       cutOff,
+      seenFrom,
       n: config.n,
       isPerDatacenter: config.replicasPerDc !== undefined,
       canProbe,
@@ -97,18 +106,7 @@ export function usePlacement(): PlacementModel {
       walk: hidden.includes('key') ? undefined : walkOf(ring, placeOfToken(ring, token), targets),
       keyNames: [...(hasName ? [`hash(${name})`, name] : []), 'key'],
     };
-  }, [config, ring, down, cutOff, hidden, key, hasName, name, isSecret, fallbacks, canProbe]);
-}
-
-/** Takes the view of the request's coordinator. Without a request, it takes the view that all fallbacks share. */
-function isUnreachable(
-  view: ClusterView,
-  node: NodeId,
-  request: RequestView | undefined,
-  fallbacks: readonly NodeId[],
-) {
-  const observers = request?.coordinator === undefined ? fallbacks : [request.coordinator];
-  return observers.length > 0 && observers.every((observer) => isCutEitherWay(view, observer, node));
+  }, [config, ring, down, cutOff, seenFrom, hidden, key, hasName, name, isSecret, fallbacks, canProbe]);
 }
 
 /** Shows the walk from a place instead of that of the selected key. */

@@ -18,10 +18,18 @@ export function noteOf(model: PlacementModel): string {
     return `${tokensText(model)} A key’s hash decides which nodes store it.`;
 
   const { slot, replicas, fallbacks } = placement;
+  const skipping = walk?.steps.some(({ reason }) => reason === 'again') ? ', skipping repeats' : '';
+  const unreachable = replicas.filter((node) => model.cutOff?.includes(node));
+  const side =
+    unreachable.length > 0 ? `From ${model.seenFrom}’s side, ${nodeListText(unreachable)} ${unreachable.length === 1 ? 'is' : 'are'} cut off.` : undefined;
+
   if (fallbacks.length > 0) {
+    const walked = `The walk goes on to ${nodeListText(fallbacks)}${skipping}`;
+    if (side !== undefined) return `${side} ${walked}.`;
+
     const role =
       fallbacks.length === 1 ? 'a fallback that stands in for a replica' : 'fallbacks that stand in for replicas';
-    return `The walk goes on to ${nodeListText(fallbacks)}: ${role}.`;
+    return `${walked}: ${role}.`;
   }
 
   if (ring.slotOf !== undefined) {
@@ -32,8 +40,8 @@ export function noteOf(model: PlacementModel): string {
   const nodes = nodesText(replicas.length);
   const spreads = walk?.steps.some(({ reason }) => reason === 'rack' || reason === 'datacenter');
   return spreads
-    ? `Walk clockwise from the key to ${nodes}, spread over racks or regions.`
-    : `${tokensText(model)} Walk clockwise from the key to ${nodes}.`;
+    ? `${side ? `${side} ` : ''}Walk clockwise from the key to ${nodes}, spread over racks or regions.`
+    : `${side ?? tokensText(model)} Walk clockwise from the key to ${nodes}${skipping}.`;
 }
 
 const nodesText = (count: number): string => (count === 1 ? 'the next node' : countOf(count, 'distinct node'));

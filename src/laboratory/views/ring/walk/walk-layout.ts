@@ -122,12 +122,12 @@ function notesOf({ ring, down, cutOff = [], states }: WalkModel, { node, step, m
   // The label that names an unnamed bead's token also says that it is skipped.
   if (step === undefined || (step.kind === 'skipped' && scale < 1)) return [];
   if (more !== undefined) return ['more'];
-  if (step.reason === 'again') return node.length > 5 ? ['again'] : [`${node} again`, 'again'];
+  if (step.reason === 'again') return []; // it is dimmed, and the figure's note says why
   if (step.reason === 'rack') return ['same rack'];
   if (step.reason === 'datacenter')
     return [`enough in ${truncateMiddle(ring.datacenters.get(node) ?? '', MAX_DATACENTER_CHARACTERS)}`, 'skipped'];
   if (down.includes(node)) return step.kind === 'fallback' ? ['fallback, down', 'down'] : ['down'];
-  if (cutOff.includes(node)) return step.kind === 'fallback' ? ['fallback, cut off', 'cut off'] : ['cut off'];
+  if (cutOff.includes(node)) return ['cut off'];
   return step.kind === 'replica' ? [] : [step.kind];
 }
 

@@ -113,7 +113,7 @@ it('leaves room around a key’s dot among 15 tokens', () => {
 it('magnifies the walk of the default cluster where the key is, and says so', () => {
   const { layout, walk, texts } = drawingOf({}, 'cart:alice');
   expect(layout.keyAngle).toBe(walk.start);
-  expect(texts).toEqual(['1st', '2nd', '3rd', 'n1 again', 'n3 again', 'hash(cart:alice)', 'magnified']);
+  expect(texts).toEqual(['1st', '2nd', '3rd', 'hash(cart:alice)', 'magnified']);
   expect(drawingOf({}, 'stock:lamp').texts).toContain('wraps');
 });
 
