@@ -1,6 +1,8 @@
 // The region beside or below the network: the open figures and the four rows.
 
 import { MECHANISMS, type Mechanism } from '#base/view-names.ts';
+import { fieldsOf } from '#simulator/trace/facts/value-fields.ts';
+import type { KeyView } from '#simulator/trace/views/views.ts';
 import { useSize } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { useNarration } from '../../context/use-narration';
@@ -19,6 +21,14 @@ const PARTNERS = { ring: 'gossip', gossip: 'ring', versions: 'merkle', merkle: '
 const TWO_FIGURES_PX = { usual: 860, longHistory: 1260 };
 /** The Versions figure needs more than half of a column for more versions than this. */
 const MAX_SHORT_HISTORY = 3;
+/** It also does for more than one version, if their cards list more fields than this. */
+const MAX_SHORT_FIELDS = 2;
+
+function isLongHistory(key: KeyView | undefined): boolean {
+  if (key === undefined || key.versions.size < 2) return false;
+  if (key.versions.size > MAX_SHORT_HISTORY) return true;
+  return [...key.versions.values()].some(({ value }) => (fieldsOf(value)?.size ?? 0) > MAX_SHORT_FIELDS);
+}
 
 const CLASSES: Readonly<Record<MechanismsShape, { readonly region: string; readonly figures: string }>> = {
   column: { region: 'flex-col', figures: 'flex-1 divide-y' },
@@ -34,9 +44,7 @@ export function Mechanisms({ shape }: { readonly shape: MechanismsShape }) {
   const kept = useNarration((story) => story.keptFigure);
   const followed = useFollowedFigure() ?? 'ring';
   const { key = '' } = useSubject();
-  const hasLongHistory = useViewSelector(
-    ({ view }) => (view.versions.get(key)?.versions.size ?? 0) > MAX_SHORT_HISTORY,
-  );
+  const hasLongHistory = useViewSelector(({ view }) => isLongHistory(view.versions.get(key)));
 
   const isSmall = shape === 'bar' || shape === 'rail';
   const first = kept ?? followed;

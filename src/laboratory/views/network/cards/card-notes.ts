@@ -7,6 +7,7 @@ import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { clockAndDiskLabels, keyCountText } from '#laboratory/selectors/node-conditions.ts';
 import type { Settings } from '#simulator/trace/events/event.ts';
 import { isCutEitherWay, isResponsive } from '#simulator/trace/facts/faults.ts';
+import { awaitsWrite, keyStateOf, replicaStatus } from '#simulator/trace/facts/replicas.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { textEm } from '../../picture/geometry/text-fit';
 import { hasRing } from '../layout/network-mode';
@@ -99,6 +100,7 @@ export function cardNotes(
     isPlain && frame.join?.node === node && { text: 'joined', tone: 'strong' },
     utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
+    !context.isGuided && lackNote(context, node),
     hint,
     // In a lesson, this could answer the question of what becomes of a hint.
     !context.isGuided && untilNote(view, node, values.hintOwners),
@@ -152,6 +154,27 @@ export function roleOf(
   if (isShownKey && request?.coordinator === node) return 'coordinator';
   if (home.includes(node)) return 'replica';
   return fallbacks.includes(node) ? 'fallback' : undefined;
+}
+
+/**
+ * Marks a replica that lacks a sibling, if another replica has all of its versions and more. Two sides that each have
+ * only their own write are in conflict, and neither is stale.
+ */
+function lackNote({ view, scene }: NoteContext, node: NodeId): CardNote | undefined {
+  if (!scene.selectedKey?.replicas.home.includes(node)) return undefined;
+
+  const state = keyStateOf(view, scene.selectedKey.name);
+  const { status, lacks } = replicaStatus(state, node);
+  if (status !== 'sibling' || lacks.length === 0 || awaitsWrite(view, state, node)) return undefined;
+
+  const isAhead = (other: NodeId) => {
+    const missing = replicaStatus(state, other).lacks;
+    return missing.length < lacks.length && missing.every((id) => lacks.includes(id));
+  };
+  if (!state.nodes.some(isAhead)) return undefined;
+
+  const label = lacks.length === 1 ? state.key?.versions.get(lacks[0] ?? '')?.label : undefined;
+  return { text: `stale: lacks ${label ?? countOf(lacks.length, 'sibling')}`, shorter: ['stale'], tone: 'strong' };
 }
 
 function untilNote(view: ClusterView, holder: NodeId, owners: readonly NodeId[]): CardNote | undefined {

@@ -1,0 +1,108 @@
+// @module-tag long
+// Resolving a lecture's conflict: where Resolve appears, what its dialog shows, and the caption after the put.
+
+import { expect, it } from 'vitest';
+import { page } from 'vitest/browser';
+import { useUiStore } from '../state/ui-store';
+import { ADA, healAndRead, USER, writeOnBothSides } from '../testing/lecture-run';
+import { createLab, mount, playUntil, textProblems } from '../testing/mount';
+import { mountLaboratory } from '../testing/mount-page';
+import { ResolveDialog } from './resolve-dialog';
+
+const ui = { selectedKey: USER };
+const all = (selector: string) => [...document.querySelectorAll(selector)];
+const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
+const resolveButtons = () => all('button').filter(({ textContent }) => textContent === 'Resolve…');
+
+async function conflictedLab() {
+  const lab = await createLab();
+  await writeOnBothSides(lab);
+  await healAndRead(lab);
+  return lab;
+}
+
+it('marks the changed fields, says what each choice drops, and fits every window', async () => {
+  const lab = await conflictedLab();
+
+  for (const [width, height, leastFontPx] of [
+    [1366, 650, 22],
+    [390, 700, 14],
+    [844, 340, 14],
+  ] as const) {
+    await mount(<ResolveDialog onClose={() => undefined} />, { lab, ui, window: [width, height] });
+    await expect.poll(() => texts('[data-changed]')).toEqual(['city: Paris', 'plan: pro']);
+    expect(texts('li')).toEqual([
+      expect.stringMatching(/^D2.*by phone .* via n1, coordinated by n5.*drops plan: pro/),
+      expect.stringMatching(/^D3.*by laptop .* via n3.*drops city: Paris/),
+    ]);
+    expect(texts('footer p')).toEqual(['']);
+
+    await page.getByRole('textbox').fill(JSON.stringify({ ...ADA, plan: 'pro' }));
+    await expect.poll(() => texts('footer p')).toEqual(['This value drops city: Paris']);
+
+    const fontPx = all('[data-changed]').map((field) => Number.parseFloat(getComputedStyle(field).fontSize));
+    expect(Math.min(...fontPx)).toBeGreaterThanOrEqual(leastFontPx);
+    const hiddenPx = all('[role=dialog] > div').map((body) => body.scrollHeight - body.clientHeight);
+    expect(hiddenPx, `${width}`).toEqual([0]);
+    expect(textProblems()).toEqual([]);
+  }
+});
+
+it('says nothing about dropped changes if the siblings have no common ancestor', async () => {
+  const lab = await createLab();
+  for (const city of ['Paris', 'Rome']) await lab.put(USER, { ...ADA, city });
+  await mount(<ResolveDialog onClose={() => undefined} />, { lab, ui });
+
+  await expect.poll(() => texts('[data-changed]')).toEqual(['city: Paris', 'city: Rome']);
+  expect(texts('[role=dialog]')[0]).not.toContain('drops');
+});
+
+it('has one Resolve in each view, one order of siblings, and a caption for the dropped change', async () => {
+  const lab = await conflictedLab();
+  await lab.client('laptop').get(USER, { via: 'n3' });
+  const places = { ring: '[data-client=phone]', versions: '[data-stage=versions]', gossip: '[aria-label=Client]' };
+  const placesOf = (selector: string) => resolveButtons().map((button) => button.closest(selector) !== null);
+
+  await mountLaboratory({ lab, ui: { ...ui, stage: 'gossip' }, window: [390, 700] });
+  await expect.poll(resolveButtons).toHaveLength(1);
+
+  await mountLaboratory({ lab, ui });
+  for (const stage of ['gossip', 'versions', 'ring'] as const) {
+    useUiStore.setState({ stage });
+    await expect.poll(() => placesOf(places[stage]), { message: stage }).toEqual([true]);
+  }
+  expect(texts('[data-card=n5]')[0]).toMatch(/D2.*D3/);
+
+  await page.getByTestId('resolve').click();
+  await expect.poll(() => all('[role=dialog] li')).toHaveLength(2);
+  await lab.pause();
+  await page.getByRole('button', { name: 'Keep this: sibling 2' }).click();
+  expect((await playUntil(/drops/)).at(-1)).toBe('D4 drops city: Paris, a change made in D2.');
+});
+
+it('draws the ancestor’s fields in a tall window, and the ring from one named side', async () => {
+  const lab = await createLab();
+  await writeOnBothSides(lab);
+
+  await mountLaboratory({ lab, ui, window: [1920, 950] });
+  await expect.poll(() => texts('[data-figure=versions] [data-field=city]')).toHaveLength(3);
+  expect(texts('[data-card]').join()).not.toContain('stale');
+
+  useUiStore.setState({ isRingEnlarged: true });
+  await expect.poll(() => texts('[data-enlarged-ring] [data-note]')).toEqual(['cut off']);
+  expect(texts('[data-enlarged-ring] [data-note=n5]')).toEqual(['cut off']);
+  expect(texts('[data-enlarged-ring]')[0]).toMatch(/From n3’s side, n5 is cut off\..*skipping repeats/);
+  expect(texts('[data-enlarged-ring]')[0]).not.toContain('fallback');
+});
+
+it('marks the replica that still lacks a sibling after the hints as stale', async () => {
+  const lab = await createLab({ antiEntropy: false });
+  await writeOnBothSides(lab);
+  await lab.heal();
+  await lab.runFor(8000);
+  await mountLaboratory({ lab, ui });
+
+  await expect.poll(() => texts('[data-card]').filter((text) => text.includes('stale'))).toEqual([
+    expect.stringMatching(/^n4.*stale: lacks D2/),
+  ]);
+});
