@@ -107,7 +107,7 @@ export function lineTitle(beats: readonly Beat[]): string {
   const [first] = beats;
   if (first === undefined) return '';
 
-  const action = membershipActionOf(first);
+  const action = membershipActionOf(first) ?? (first.topic === 'ring' ? changeNamedIn(beats) : undefined);
   if (action !== undefined) return `${TOPIC_TITLES.ring}: ${action}`;
 
   const titled = beats.filter(({ statement }) => statement.kind in TITLES);
@@ -131,6 +131,16 @@ export function lineTitle(beats: readonly Beat[]): string {
   const isKnown = updated.length > 0 && beats.every((beat) => beat.statement.kind !== 'summarised');
   if (!isKnown) return topic;
   return `${topic} updates ${updated.length > 2 ? countText(updated.length, 'node') : updated.join(', ')}`;
+}
+
+/** After a reload, a line begins in the middle of its ring change. */
+function changeNamedIn(beats: readonly Beat[]): string | undefined {
+  const [change] = beats.flatMap(({ statement }) =>
+    statement.kind === 'ring-change-begun' || statement.kind === 'ring-changed' || statement.kind === 'ring-change-waits' ? (statement.change ?? []) : [],
+  );
+  if (change === undefined) return undefined;
+  if (change.kind === 'remove') return `remove ${change.node}`;
+  return change.kind === 'add' ? `add ${change.member.id}` : `replace ${change.node} with ${change.member.id}`;
 }
 
 function updatedNodes({ statement }: Beat): readonly NodeId[] {

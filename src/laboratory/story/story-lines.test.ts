@@ -78,3 +78,11 @@ it('a request’s line names a crash in the middle of it', async () => {
   });
   expect(lines[0]?.[2]).toEqual(['n2 crashes.']);
 });
+
+it('a line that begins in the middle of a ring change, as after a reload, names the change', async () => {
+  await using lab = await create({ nodes: 3, tokensPerNode: 1 }, { seed: 1 });
+  await lab.addNode();
+  await lab.whenIdle();
+  const beats = beatsOf(lab.events()).filter(({ topic }) => topic === 'ring');
+  expect(lineTitle(beats.slice(2))).toBe('Ring change: add n4');
+});
