@@ -120,7 +120,7 @@ describe('the figure of the ring', () => {
 
   it('shows no walk from the pointer in a lesson', async () => {
     await mountLesson('demo', 0);
-    await expect.poll(() => all('[data-bead]')).toHaveLength(20);
+    await expect.poll(() => all('[data-bead]')).toHaveLength(15);
     await pointAtRing(215);
     const [bead] = all('[data-bead=n5]');
     assert(bead !== undefined);
@@ -134,8 +134,8 @@ describe('the figure of the ring', () => {
     await expect.poll(() => texts('[data-figure=ring] svg text')).toContain('64 virtual nodes');
   });
 
-  it('names all 20 tokens of the demo on a laptop', async () => {
+  it('names all tokens of the demo on a laptop, three for each node as in the user’s own cluster', async () => {
     await mountLesson('demo', 0);
-    await expect.poll(() => texts('[data-bead] text')).toHaveLength(20);
+    await expect.poll(() => texts('[data-bead] text')).toHaveLength(15);
   });
 });
