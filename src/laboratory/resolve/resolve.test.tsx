@@ -102,7 +102,7 @@ it('marks the replica that still lacks a sibling after the hints as stale', asyn
   await lab.runFor(8000);
   await mountLaboratory({ lab, ui });
 
-  await expect.poll(() => texts('[data-card]').filter((text) => text.includes('stale'))).toEqual([
-    expect.stringMatching(/^n4.*stale: lacks D2/),
-  ]);
+  await expect
+    .poll(() => texts('[data-card]').filter((text) => text.includes('stale')))
+    .toEqual([expect.stringMatching(/^n4.*stale: lacks D2/)]);
 });

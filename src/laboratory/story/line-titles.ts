@@ -136,7 +136,11 @@ export function lineTitle(beats: readonly Beat[]): string {
 /** After a reload, a line begins in the middle of its ring change. */
 function changeNamedIn(beats: readonly Beat[]): string | undefined {
   const [change] = beats.flatMap(({ statement }) =>
-    statement.kind === 'ring-change-begun' || statement.kind === 'ring-changed' || statement.kind === 'ring-change-waits' ? (statement.change ?? []) : [],
+    statement.kind === 'ring-change-begun' ||
+    statement.kind === 'ring-changed' ||
+    statement.kind === 'ring-change-waits'
+      ? (statement.change ?? [])
+      : [],
   );
   if (change === undefined) return undefined;
   if (change.kind === 'remove') return `remove ${change.node}`;

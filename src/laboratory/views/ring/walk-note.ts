@@ -21,7 +21,9 @@ export function noteOf(model: PlacementModel): string {
   const skipping = walk?.steps.some(({ reason }) => reason === 'again') ? ', skipping repeats' : '';
   const unreachable = replicas.filter((node) => model.cutOff?.includes(node));
   const side =
-    unreachable.length > 0 ? `From ${model.seenFrom}’s side, ${nodeListText(unreachable)} ${unreachable.length === 1 ? 'is' : 'are'} cut off.` : undefined;
+    unreachable.length > 0
+      ? `From ${model.seenFrom}’s side, ${nodeListText(unreachable)} ${unreachable.length === 1 ? 'is' : 'are'} cut off.`
+      : undefined;
 
   if (fallbacks.length > 0) {
     const walked = `The walk goes on to ${nodeListText(fallbacks)}${skipping}`;

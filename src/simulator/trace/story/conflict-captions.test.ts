@@ -40,7 +40,7 @@ it.each([
 
 it('calls a merge by its name, and not by a hash, if its label reads like a sibling’s', async () => {
   await using lab = await create({}, { seed: 1 });
-  await fork(lab, SEAT, ANN, DEARER);
+  await fork(lab, SEAT, { ...DEARER, holder: 'ann' }, { ...SEAT, meal: 'veg' });
   await resolve(lab, { ...ANN, price: 95 });
   expect(captions(lab).filter((text) => text.includes('#'))).toEqual([]);
   expect(captions(lab).join(' ')).toContain('returns D4 to phone');

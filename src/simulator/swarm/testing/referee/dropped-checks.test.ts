@@ -32,7 +32,10 @@ it('accepts a true account of a dropped change, and rejects altered ones', { tag
   expect(falseClaimsOf(statement, moment)).toEqual([]);
 
   const claimsAbout = (change: object) => {
-    const drops = statement.drops.map((drop) => ({ ...drop, changes: drop.changes.map((each) => ({ ...each, ...change })) }));
+    const drops = statement.drops.map((drop) => ({
+      ...drop,
+      changes: drop.changes.map((each) => ({ ...each, ...change })),
+    }));
     return falseClaimsOf({ ...statement, drops }, moment);
   };
   expect(claimsAbout({ after: '"Rome"' })).toEqual(['siblingWroteIt']);
