@@ -15,7 +15,13 @@ const BOUNDS = { x: 0, y: 0, width: 500, height: 500 };
 const GAP = { axis: 'x', a: { x: 250, y: 0 }, b: { x: 250, y: 500 } } as const;
 
 /** Draws a message on its link, and returns the box of its label. */
-function labelAmong(fixed: readonly Box[], along = 0.5, lostAt?: number, changes: Partial<Flow> = {}): Box | undefined {
+function labelAmong(
+  fixed: readonly Box[],
+  along = 0.5,
+  lostAt?: number,
+  changes: Partial<Flow> = {},
+  isOnSlide = false,
+): Box | undefined {
   const boxes: Box[] = [];
   const methods: Record<string | symbol, unknown> = {
     measureText: (text: string) => ({ width: 6 * text.length }),
@@ -31,7 +37,7 @@ function labelAmong(fixed: readonly Box[], along = 0.5, lostAt?: number, changes
     ]),
     lostAt === undefined ? [] : [GAP],
   );
-  drawFlows({ context, theme, fontPx: 14, paths, bounds: BOUNDS, fixed, marked: undefined }, [
+  drawFlows({ context, theme, fontPx: 14, paths, bounds: BOUNDS, fixed, marked: undefined, isOnSlide }, [
     { ...flow, lostAt, ...changes },
   ]);
   return boxes[0];
@@ -66,4 +72,11 @@ it('a label that has arrived is left out if it would hide most of its arrow', ()
   expect(labelAmong([], 0.5, undefined, wide)).toBeDefined();
   expect(labelAmong([], 0.5, undefined, { isKept: true, hasArrived: true })).toBeDefined();
   expect(labelAmong([], 0.5, undefined, { ...wide, hasArrived: true })).toBeUndefined();
+});
+
+it('on a slide, a label stands beside its arrow, and leaves the head free', () => {
+  const nearHead = boxAround({ x: RECEIVER.x - 30, y: RECEIVER.y + RECEIVER.height / 2 }, 2, 2);
+  const coversHead = (isOnSlide: boolean) =>
+    boxesOverlap(labelAmong([], 1, undefined, {}, isOnSlide) ?? BOUNDS, nearHead);
+  expect([false, true].map(coversHead)).toEqual([true, false]);
 });

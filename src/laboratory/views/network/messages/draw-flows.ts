@@ -18,6 +18,8 @@ export interface FlowCanvas {
   readonly fixed: readonly Box[];
   /** The id of the selected or hovered message. */
   readonly marked: string | undefined;
+  /** On a slide nothing moves, so only the arrow shows a message's direction. */
+  readonly isOnSlide: boolean;
 }
 
 /** Lines have their default width beside values of this font size. */
@@ -45,6 +47,14 @@ function* onSideOf(sender: Point, { gaps }: MessagePaths, boxes: Iterable<Box>):
   for (const box of boxes) if (gapCrossing({ a: sender, b: centreOf(box) }, gaps) === undefined) yield box;
 }
 
+/** The places along an arrow, up to its head, that a label on a slide leaves free. */
+const HEAD_HALF = [0.5, 0.6, 0.7, 0.8, 0.9, 1];
+
+function* clearOfHead(a: Point, b: Point, boxes: Iterable<Box>): Iterable<Box> {
+  const points = HEAD_HALF.map((along) => interpolatePoint(a, b, along));
+  for (const box of boxes) if (points.every((point) => distanceToBox(box, point) > CLEARANCE_PX)) yield box;
+}
+
 /** A label without room takes a smaller form, and is left out if none fits. */
 export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
   const { context, paths, fixed, bounds, marked } = canvas;
@@ -70,7 +80,8 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
 
       const at = placeOnLink(paths, flow, label) ?? interpolatePoint(a, b, 0.5);
       const detours = detoursFrom(at, angle, scale, label);
-      const box = place(flow.lostAt === undefined ? detours : onSideOf(a, paths, detours));
+      const unlost = canvas.isOnSlide ? clearOfHead(a, b, detours) : detours;
+      const box = place(flow.lostAt === undefined ? unlost : onSideOf(a, paths, detours));
       if (box === undefined) continue;
 
       placed.push({ flow, label, box });

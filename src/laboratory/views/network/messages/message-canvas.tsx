@@ -150,7 +150,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
 
       const bounds = { ...area, x: area.left, y: area.top };
       drawFlows(
-        { context: on, theme, fontPx, paths, bounds, fixed: props.taken, marked: props.hovered ?? selected },
+        { isOnSlide, context: on, theme, fontPx, paths, bounds, fixed: props.taken, marked: props.hovered ?? selected },
         flows,
       );
     });
