@@ -12,16 +12,30 @@ interface TitleFrameProps {
   readonly children: ReactNode;
 }
 
+const CARD = 'flex max-w-full min-w-[min(100%,20rem)] items-center rounded-2xl bg-panel shadow-lg ring-1 ring-line';
+
+/** With a picture, the card is one low row, so that it covers no more than the player would. */
+const LOOKS = {
+  alone: {
+    frame: 'items-center p-3',
+    card: 'flex-col gap-2 px-6 py-3 text-center small:gap-1 small:py-2',
+    name: 'line-clamp-3 text-balance',
+  },
+  belowPicture: { frame: 'items-end p-1.5', card: 'justify-between gap-6 px-4 py-1.5', name: 'line-clamp-2' },
+};
+
 export function TitleFrame({ name, note, hasPicture, children }: TitleFrameProps) {
+  const look = LOOKS[hasPicture ? 'belowPicture' : 'alone'];
+
   return (
-    <div className={`absolute inset-0 z-10 flex justify-center p-3 ${hasPicture ? 'items-end' : 'items-center'}`}>
-      <div className="flex max-w-full min-w-[min(100%,20rem)] flex-col items-center gap-2 rounded-2xl bg-panel px-6 py-3 shadow-lg ring-1 ring-line small:gap-1 small:py-2">
-        {name !== undefined && (
-          <h2 className="line-clamp-3 text-center text-2xl font-semibold small:text-base text-balance wrap-anywhere">
-            {name}
-          </h2>
-        )}
-        <p className="h-6 text-base text-ink-2">{note}</p>
+    <div className={`absolute inset-0 z-10 flex justify-center ${look.frame}`}>
+      <div className={`${CARD} ${look.card}`}>
+        <div className="min-w-0">
+          {name !== undefined && (
+            <h2 className={`text-2xl font-semibold wrap-anywhere small:text-base ${look.name}`}>{name}</h2>
+          )}
+          <p className="min-h-6 text-base text-ink-2">{note}</p>
+        </div>
         {children}
       </div>
     </div>

@@ -3,10 +3,12 @@
 
 import { expect, it } from 'vitest';
 import { page } from 'vitest/browser';
+import { TitleFrame } from '../layout/title-frame';
 import { useUiStore } from '../state/ui-store';
 import { ADA, healAndRead, USER, writeOnBothSides } from '../testing/lecture-run';
 import { createLab, mount, playUntil, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
+import { VersionsFigure } from '../views/versions/versions-figure';
 import { ResolveDialog } from './resolve-dialog';
 
 const ui = { selectedKey: USER };
@@ -105,4 +107,28 @@ it('marks the replica that still lacks a sibling after the hints as stale', asyn
   await expect
     .poll(() => texts('[data-card]').filter((text) => text.includes('stale')))
     .toEqual([expect.stringMatching(/^n4.*stale: lacks D2/)]);
+});
+
+it('has whole field names in the narrow figure of an embed', async () => {
+  await mount(<VersionsFigure />, { lab: await conflictedLab(), ui, size: [270, 415] });
+  await expect.poll(() => texts('[data-status=sibling] [data-field=email] > :first-child')).toEqual(['email', 'email']);
+  expect(textProblems()).toEqual([]);
+});
+
+it('keeps the title card of a shared run within the player’s room', async () => {
+  const playerPx = 80;
+  const play = (
+    <button type="button" className="h-12">
+      Play
+    </button>
+  );
+  await mount(
+    <TitleFrame name="A lecture" note="Plays for 1 min" hasPicture>
+      {play}
+    </TitleFrame>,
+    { window: [800, 500] },
+  );
+
+  const tops = all('div:has(> button)').map((card) => card.getBoundingClientRect().top);
+  expect(tops[0]).toBeGreaterThanOrEqual(500 - playerPx);
 });

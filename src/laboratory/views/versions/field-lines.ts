@@ -33,6 +33,8 @@ interface FieldRoom {
 const NAME_GAP = 10;
 /** The names may take this share of the width, or more if the values leave it free. */
 const NAME_SHARE = 0.42;
+/** They may take this share if none of them is then cut. */
+const WHOLE_NAME_SHARE = 0.55;
 
 /** The fields of any of the versions, in the order in which they were written. */
 export const fieldNamesOf = (versions: readonly VersionNode[], { wholeValueOf }: Values): readonly string[] => [
@@ -65,7 +67,9 @@ export function fieldLinesOf(
 
   const widest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => estimateWidth(text, room.fontSize)));
   const valueWidth = widest(rows.flatMap(({ cells }) => cells.map((cell) => cell?.preview ?? 'removed')));
-  const nameWidth = Math.min(widest(paths) + NAME_GAP, Math.max(NAME_SHARE * room.width, room.width - valueWidth));
+  const wholeWidth = Math.ceil(widest(paths)) + NAME_GAP;
+  const share = wholeWidth <= WHOLE_NAME_SHARE * room.width ? WHOLE_NAME_SHARE : NAME_SHARE;
+  const nameWidth = Math.min(wholeWidth, Math.max(share * room.width, room.width - valueWidth));
 
   return new Map(
     objects.map((version, i) => {
