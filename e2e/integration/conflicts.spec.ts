@@ -1,5 +1,5 @@
 // Creating and resolving a conflict by keyboard, including screen reader announcements.
-import { inPage, openQuiet, operations, showDetails, showTab, showVersions, viewTab } from '../support/lab-page';
+import { inPage, openQuiet, showDetails, showTab, showVersions, viewTab } from '../support/lab-page';
 import { interceptedTaps } from '../support/readable';
 import { expect, test } from '../support/test';
 

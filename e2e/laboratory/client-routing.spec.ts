@@ -1,5 +1,5 @@
 // Every request on a client's behalf goes through the node that the client's form has chosen.
-import { chooseVia, client, clientTab, inPage, openQuiet, putByHand, runCommand } from '../support/lab-page';
+import { chooseVia, clientTab, inPage, openQuiet, putByHand, runCommand } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
 test('Resolve… and the palette’s Get use the client’s side of a partition', async ({ page }) => {

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { logUniform, randomStream } from '#base/random.ts';
 import {
   chooseVia,
-  client,
   clientTab,
   inPage,
   liveNodes,

@@ -28,7 +28,7 @@ export function SiblingCards({ siblings, base, dropsOf, disabled, onKeep, onEdit
   return (
     <div className="flex gap-[0.5em] text-[clamp(0.875rem,min(1.75vw,3.6dvh),1.75rem)] leading-tight max-sm:flex-col">
       {base !== undefined && (
-        <div style={versionVariables(undefined)} className={`${CARD} border-line sm:w-[32%]`}>
+        <div style={versionVariables(undefined)} className={`${CARD} border-line sm:w-[32%] low:w-[27%]!`}>
           <p className="font-semibold text-ink-2">Common ancestor</p>
           <CardValue value={base} fields={fieldsOf(base)} name="the common ancestor" />
         </div>

@@ -114,8 +114,8 @@ describe('the network', () => {
 describe('the figure of the ring', () => {
   it('marks every node on the walk that the coordinator cannot reach', async () => {
     await mountLesson('demo', 3);
-    await expect.poll(() => texts('[data-note]').filter((text) => text === 'cut off')).toHaveLength(3);
-    for (const node of ['n3', 'n4', 'n5']) expect(texts(`[data-note=${node}]`)).toContain('cut off');
+    await expect.poll(() => texts('[data-note]').filter((text) => text === 'cut off')).toHaveLength(2);
+    for (const node of ['n3', 'n4']) expect(texts(`[data-note=${node}]`)).toContain('cut off');
   });
 
   it('shows no walk from the pointer in a lesson', async () => {

@@ -205,7 +205,7 @@ describe('the ring', () => {
     await expect.poll(() => texts('[data-key-name]')).toEqual(['stock:lamp', 'user:42']);
     expect(all('[data-band]')).toEqual([]);
     expect(all('[data-range]').map((range) => range.getAttribute('data-range'))).toEqual(texts('[data-bead]'));
-    await expect.element(page.getByText(/Walk clockwise from the key to 3 distinct nodes/)).toBeVisible();
+    await expect.element(page.getByText(/Walk clockwise .*to 3 distinct nodes/)).toBeVisible();
     expect(textProblems()).toEqual([]);
 
     await userEvent.hover(page.getByText(/^n2: 3 virtual nodes, \d+%$/));

@@ -26,7 +26,7 @@ export function noteOf(model: PlacementModel): string {
       : undefined;
 
   if (fallbacks.length > 0) {
-    const walked = `The walk goes on to ${nodeListText(fallbacks)}${skipping}`;
+    const walked = `The walk ${skipping && 'skips repeats and '}goes on to ${nodeListText(fallbacks)}`;
     if (side !== undefined) return `${side} ${walked}.`;
 
     const role =
@@ -43,7 +43,7 @@ export function noteOf(model: PlacementModel): string {
   const spreads = walk?.steps.some(({ reason }) => reason === 'rack' || reason === 'datacenter');
   return spreads
     ? `${side ? `${side} ` : ''}Walk clockwise from the key to ${nodes}, spread over racks or regions.`
-    : `${side ?? tokensText(model)} Walk clockwise from the key to ${nodes}${skipping}.`;
+    : `${side ?? tokensText(model)} Walk clockwise ${skipping ? '' : 'from the key '}to ${nodes}${skipping}.`;
 }
 
 const nodesText = (count: number): string => (count === 1 ? 'the next node' : countOf(count, 'distinct node'));
