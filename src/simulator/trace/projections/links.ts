@@ -1,8 +1,10 @@
 // Projects the directed links that are cut or differ from the cluster's default.
 
+import { isLargeCluster } from '#base/cluster-size.ts';
 import { defaultLink } from '#base/default-link.ts';
 import type { LabTime, NodeId } from '#base/ids.ts';
 import type { LabEvent, LinkSettings } from '../events/event';
+import { type Partition, partitionOf } from '../facts/numbered-sides';
 import { setBounded } from '../views/bounded';
 import { type CutLink, CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { ClusterView } from '../views/views';
@@ -16,6 +18,10 @@ export interface LinksState {
   cut: Map<string, CutLink> | CutMatrix;
   readonly changed: Map<string, { readonly from: NodeId; readonly to: NodeId; readonly link: LinkSettings }>;
   healedAt?: LabTime;
+  /** The partition before the latest change of links, from which the present sides inherit their numbers. */
+  earlier?: Partition | undefined;
+  /** The last cut or heal. */
+  latest?: { readonly at: LabTime; readonly isCut: boolean };
 }
 
 export const linksProjection: Projection<LinksState> = {
@@ -29,9 +35,11 @@ export const linksProjection: Projection<LinksState> = {
   apply(state: LinksState, event: LabEvent, whole: ClusterView): void {
     switch (event.kind) {
       case 'LinkCut':
+        rememberPartition(state, { at: event.at, isCut: true }, whole);
         cutLink(state, { from: event.from, to: event.to, since: event.at });
         return;
       case 'LinkHealed':
+        rememberPartition(state, { at: event.at, isCut: false }, whole);
         healLink(state, event.from, event.to);
         state.healedAt = event.at;
         return;
@@ -54,6 +62,16 @@ export const linksProjection: Projection<LinksState> = {
     }
   },
 };
+
+/** One change consists of heals and then cuts, at one time. While the lab is paused, several changes have that time. */
+function rememberPartition(state: LinksState, next: NonNullable<LinksState['latest']>, whole: ClusterView): void {
+  const { latest } = state;
+  state.latest = next;
+
+  if (state.cut.size === 0 || isLargeCluster(whole.nodes.size)) state.earlier = undefined;
+  else if (latest?.at !== next.at || (latest.isCut && !next.isCut))
+    state.earlier = { ...partitionOf([...whole.nodes.keys()], whole) };
+}
 
 function cutLink(state: LinksState, link: CutLink): void {
   const { cut } = state;

@@ -6,10 +6,10 @@ import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { EventOf, LabEvent } from '../events/event';
 import { wholeDatacenters } from '../facts/datacenters';
 import { hasCutLink, isCut, isDown } from '../facts/faults';
-import { exactSidesOf, type Sides } from '../facts/partition';
+import { exactSidesOf, type Sides, sidesOf } from '../facts/partition';
 import { CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { Beat } from './beat';
-import type { BeatList } from './beat-list';
+import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { Statement } from './statements/statement';
 import { failureOf } from './statements/wording';
@@ -28,6 +28,8 @@ const requestedWork = (event: EventOf<'OperationRequested' | 'OperationEnded'>) 
 export class FaultBeats {
   /** The links that the latest beat changed, and the number of node pairs among them. */
   private links = { changed: new CutMatrix(), pairs: 0 };
+  /** The links of the latest beat that healed some. */
+  private healed = new CutMatrix();
   /** The latest beat that further nodes can join. */
   private groupId = 0;
   private readonly downSince = new Map<NodeId, number>();
@@ -196,12 +198,15 @@ export class FaultBeats {
     const isBothWays = changed.isCut(to, from);
     if (!isBothWays && !changed.isCut(from, to)) this.links.pairs++;
     changed.add(from, to, event.at);
+    if (!isCutting) this.healed = changed;
     if (!isLast && changed.size > MAX_LISTED_LINKS) return; // the last link words the beat
 
     const { pairs } = this.links;
     const { view } = this.facts;
     const links = { pairs, from, to, isBothWays };
-    const sides = isCutting && isLast ? exactSidesOf(view).toSorted((a, b) => a.length - b.length) : [];
+    const heals = isCutting && isLast ? this.healsOfNewSides() : undefined;
+    const found = heals ? sidesOf([...view.nodes.keys()], view) : isCutting && isLast ? exactSidesOf(view) : [];
+    const sides = found.toSorted((a, b) => a.length - b.length);
     const added = this.list.current(({ kind }) => kind === 'node-added')?.nodes[0];
     const joiner =
       added && [...changed.values()].every((link) => link.from === added || link.to === added) ? added : undefined;
@@ -211,6 +216,7 @@ export class FaultBeats {
           ...links,
           sides,
           joiner,
+          mover: heals && this.mover(),
           regions: this.regionsOf(sides),
           oneWay: this.oneWayLinks(),
           named: this.namedLinks(),
@@ -218,7 +224,30 @@ export class FaultBeats {
       : { kind: 'link-healed', ...links, isLastCut: pairs > 1 && view.links.cut.size === 0 };
 
     const tone = isCutting ? 'failure' : 'success';
-    this.list.extend(earlier, { statement, topic: 'fault', tone, nodes: pairs === 1 ? [from, to] : [] });
+    const draft: Draft = { statement, topic: 'fault', tone, nodes: pairs === 1 && !heals ? [from, to] : [] };
+    if (heals === undefined) this.list.extend(earlier, draft);
+    else
+      this.list.add(
+        draft,
+        [heals, earlier].flatMap((beat) => (beat && this.list.remove(beat)?.events) ?? []),
+      );
+  }
+
+  /** Returns this instant's heals if they and the cuts after them rearrange a partition, and so share one caption. */
+  private healsOfNewSides(): Beat | undefined {
+    const { view } = this.facts;
+    const beat = this.list.current(({ statement }) => statement.kind === 'link-healed');
+    if (beat?.statement.kind !== 'link-healed' || beat.statement.isLastCut) return undefined;
+
+    const isStillHealed = [...this.healed.values()].every(({ from, to }) => !isCut(view, from, to));
+    return isStillHealed && sidesOf([...view.nodes.keys()], view).length > 1 ? beat : undefined;
+  }
+
+  /** The node that is at one end of every link that has just been healed or cut. */
+  private mover(): NodeId | undefined {
+    const links = [...this.healed.values(), ...this.links.changed.values()];
+    const ends = links.slice(0, 1).flatMap(({ from, to }) => [from, to]);
+    return ends.find((node) => links.every(({ from, to }) => from === node || to === node));
   }
 
   private regionsOf(sides: Sides): readonly (readonly string[])[] | undefined {

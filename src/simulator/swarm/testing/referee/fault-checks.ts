@@ -132,7 +132,7 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
     hasCompared: isCp || m.sent('CompareMerkle', node).length + m.sent('AnswerMerkle', node).length > 0,
   }),
 
-  'link-cut': ({ pairs, from, to, isBothWays, sides, joiner, regions, oneWay, named }, m) => ({
+  'link-cut': ({ pairs, from, to, isBothWays, sides, joiner, mover, regions, oneWay, named }, m) => ({
     namesTheLinks: named.every(
       ([a, b]) => m.described('LinkCut').some((cut) => cut.from === a && cut.to === b) && m.endsCut(b, a),
     ),
@@ -144,6 +144,12 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
       joiner === undefined ||
       m.commands('Cut').every(({ links }) => links.every((link) => link.from === joiner || link.to === joiner)),
     isNew: joiner === undefined || m.commands('AddNode').some(({ member }) => member.id === joiner),
+    hasMoved:
+      mover === undefined ||
+      [m.described('LinkHealed'), m.described('LinkCut')].every(
+        (links) => links.length > 0 && links.every((link) => link.from === mover || link.to === mover),
+      ),
+    reachesNewSide: mover === undefined || m.described('LinkHealed').every((link) => !m.endsCut(link.from, link.to)),
     sidesAreRegions: regions?.every((names, i) => areRegions(names, sides[i] ?? [], m)) ?? true,
     isOneWay: oneWay?.from.every((a) => oneWay.to.every((b) => m.endsCut(a, b) && !m.endsCut(b, a))) ?? true,
   }),

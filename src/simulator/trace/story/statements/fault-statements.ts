@@ -97,17 +97,25 @@ function linkCutText(
     sides: Sides;
     /** The new node whose links these are, if one has just been added. */
     joiner: NodeId | undefined;
+    /** The node that has changed sides: its links to one side were healed, and those to another cut. */
+    mover?: NodeId | undefined;
     regions: readonly (readonly string[])[] | undefined;
     oneWay: { readonly from: Nodes; readonly to: Nodes } | undefined;
     named: readonly (readonly [NodeId, NodeId])[];
   },
 ): Wording {
-  const { sides, joiner, regions, oneWay } = cut;
+  const { sides, joiner, mover, regions, oneWay } = cut;
   const [smaller = [], larger = []] = sides;
   const [few = [], rest = []] = regions ?? [];
   const plain = `${linksText(cut)} cut.`;
 
-  const peers = sides.find((side) => joiner && side.includes(joiner))?.filter((node) => node !== joiner) ?? [];
+  const newcomer = joiner ?? mover;
+  const own = sides.find((side) => newcomer && side.includes(newcomer));
+  const peers = own?.filter((node) => node !== newcomer) ?? [];
+  if (peers.length > 0 && joiner === undefined) {
+    const moves = `${mover} moves to the side of ${nodesText(peers)}`;
+    return [`${moves}, and cannot reach ${nodesText(sides.filter((side) => side !== own).flat())}.`, `${moves}.`];
+  }
   if (peers.length > 0) return `${joiner} is on the side of ${nodesText(peers)}, so it cannot reach the other nodes.`;
 
   if (sides.length > 2) return `The network splits into ${sides.length} sides that cannot reach each other.`;
