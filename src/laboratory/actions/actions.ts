@@ -14,7 +14,7 @@ import type {
   PlainValue,
 } from '#simulator/lab/api/lab-api.ts';
 import { awaitsContext, pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
-import type { Operation } from '#simulator/trace/events/event.ts';
+import type { LinkSettings, Operation } from '#simulator/trace/events/event.ts';
 import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
 import { firstKeyOfLoad } from '#simulator/trace/views/load-views.ts';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -31,6 +31,7 @@ import { useUiStore } from '../state/ui-store';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
 import { type ActionRunner, createActionRunner, mayAct } from './action-runner';
 import { branchActions } from './branch-actions';
+import { changeSides, sidesAfterMove } from './change-sides';
 import { nodeActions } from './node-actions';
 import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
@@ -302,6 +303,8 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     /** Cuts several links as one fault, so that a single undo restores them all. */
     cutLinks: (links: readonly (readonly [NodeId, NodeId])[]) =>
       changeLinks(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
+    setLinkLatency: (a: NodeId, b: NodeId, { minMs, maxMs }: LinkSettings['latency']) =>
+      changeLinks(`change the latency of ${a} – ${b}`, () => lab.setLink(a, b, { latency: [minMs, maxMs] })),
     /** Delivers, drops, delays or duplicates an in-flight message. */
     meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
     isolateNode: (node: NodeId) => changeLinks(`isolate ${node}`, () => lab.partition([[node]])),
@@ -322,11 +325,18 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
         `set the latency ${a} – ${b} to ${ms} ms`,
       ),
     healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
+    /** Cuts these groups off, in addition to any present partition. */
     partition: (groups: readonly (readonly NodeId[])[]) =>
       changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {
         checkPartitionSize(lab.trace.latest().nodes.size, groups);
         await lab.partition(groups);
       }),
+    /** Replaces any present partition by one with these two sides. */
+    setSides: (side: readonly NodeId[], others: readonly NodeId[]) =>
+      changeLinks(`partition ${nodeGroupText(side)}`, () => changeSides(lab, [side, others])),
+    /** Moves a node to the side on which `peer` is. */
+    moveToSide: (node: NodeId, peer: NodeId) =>
+      changeLinks(`move ${node} to the side of ${peer}`, () => changeSides(lab, sidesAfterMove(lab, node, peer))),
     healAll: () => changeLinks('heal every link', () => lab.heal()),
   };
 }

@@ -42,7 +42,7 @@ function proposedSide(view: ClusterView, nodes: readonly NodeId[]): readonly Nod
 
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const nodes = useNodes();
-  const { partition } = useActions();
+  const { setSides } = useActions();
   const canAct = useCanAct();
   const lab = useLab();
   const { config } = lab;
@@ -73,7 +73,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
             disabled={!canAct || hasEmptySide}
             onClick={() => {
               onClose();
-              void partition([side]);
+              void setSides(side, others);
             }}
           >
             Create partition

@@ -1,18 +1,22 @@
 // Paints the nodes' cards and links, and the latest round of messages between them.
 
-import { memo, useCallback } from 'react';
+import { memo, useCallback, useMemo } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { joinWithAnd } from '#base/text/format-list.ts';
 import type { HeartbeatTrail } from '#simulator/trace/facts/heartbeat-trail.ts';
-import { type Sides, sidesOf } from '#simulator/trace/facts/partition.ts';
 import type { GossipState } from '#simulator/trace/headlines/gossip-focus.ts';
 import type { Size } from '../../browser/use-size';
 import { useScreen } from '../../screen/use-screen';
 import { describeCuts } from '../common/cut-text';
 import { useCaptionBeat } from '../common/use-subject';
+import { fillSideLabel, placeSideLabels } from '../network/labels/side-labels';
+import { PartitionRegions, SideLabels } from '../network/nodes/partition-marks';
+import { partitionSides, type Side, sideColours } from '../network/scene/partition-sides';
+import { inDifferentGroups } from '../picture/geometry/node-groups';
 import type { Point } from '../picture/geometry/ring-geometry';
-import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
+import { Arrow, Lines, Picture, useFitted } from '../picture/picture';
+import { FONT } from '../picture/picture-layout';
 import { useStableValue } from '../picture/use-stable-value';
 import { GossipCard } from './gossip-card';
 import type { Round } from './gossip-rounds';
@@ -51,14 +55,18 @@ export function GossipNetwork(props: GossipNetworkProps) {
 
   // While a learner cuts links, the cards keep their places, and every link has room for its button.
   const isCutting = useScreen(({ guide }) => guide?.isCutting);
-  const groups = useStableValue({ nodes, sides: isCutting ? [] : sidesOf(nodes, view) });
+  const groups = useStableValue({ nodes, sides: isCutting ? [] : partitionSides(nodes, view) });
   const cut = useStableValue([...view.links.cut.keys()]); // the live view's map changes in place
   const layOut = useCallback((within: Size) => layOutGossip(groups.nodes, groups.sides, within), [groups]);
   const fitted = useFitted({ ...room, height: room.height - (hasVerdict ? VERDICT_HEIGHT : 0) }, layOut, whole);
   const { layout } = fitted;
   const { handlers, canCut, aimedAt, overlays } = useGossipGestures(fitted, groups.nodes, cut);
   const scrolls = layout.height * fitted.scale > room.height + 1; // a finger must then scroll, and not cut
-  const summary = [`Heartbeat tables of ${countOf(nodes.length, 'node')}.`, ...describeCuts(view, groups.sides)];
+  const cuts = describeCuts(
+    view,
+    groups.sides.map((side) => side.nodes),
+  );
+  const summary = [`Heartbeat tables of ${countOf(nodes.length, 'node')}.`, ...cuts];
 
   return (
     <div data-part="matrix network" className="flex min-w-0 grow flex-col">
@@ -69,9 +77,6 @@ export function GossipNetwork(props: GossipNetworkProps) {
         className={`select-none ${canCut ? 'cursor-crosshair' : ''} ${canCut && !scrolls ? 'touch-pinch-zoom' : ''}`}
         {...handlers}
       >
-        {layout.sides.map((box) => (
-          <div key={`${box.x} ${box.y}`} style={inBox(box)} className="rounded-[0.7em] bg-(--group)" />
-        ))}
         <Links layout={layout} cut={cut} aimedAt={aimedAt} {...groups} />
         {[...layout.cards].map(([node, box]) => (
           <GossipCard
@@ -127,7 +132,7 @@ export function describeRestart({ view }: GossipState, subject: NodeId): string 
 interface LinksProps {
   readonly layout: GossipLayout;
   readonly nodes: readonly NodeId[];
-  readonly sides: Sides;
+  readonly sides: readonly Side[];
   /** Directions, such as `n1>n2`. */
   readonly cut: readonly string[];
   /** The links that the pointer is about to cut or heal, such as `n1-n2`. */
@@ -161,21 +166,32 @@ function oneWayArrows({ at, length }: LinkPath) {
 
 /** In a larger cluster, only the cut links are drawn. The gap between two sides stands for all links across it. */
 const Links = memo(function Links({ layout, nodes, sides, cut, aimedAt }: LinksProps) {
+  const { partition, cards } = layout;
+  const isNamed = useScreen(({ hidden }) => !hidden.includes('side-name'));
+  const places = useMemo(
+    () =>
+      partition
+        ? placeSideLabels(partition, cards, { fontPx: FONT.large, hasAvailability: false })
+        : [],
+    [partition, cards],
+  );
+
   const link = (a: NodeId, b: NodeId) => {
     const forth = cut.includes(`${a}>${b}`);
     const back = cut.includes(`${b}>${a}`);
     const isCut = forth || back;
-    const isMarked = isCut && !(forth && back && sides.some((side) => side.includes(a) !== side.includes(b)));
+    const isMarked = isCut && !(forth && back && inDifferentGroups(sides, a, b));
     const [from, to] = forth && !back ? [b, a] : [a, b];
     const isAimedAt = aimedAt.includes(`${a}-${b}`);
     const path = isMarked || isAimedAt || nodes.length <= MAX_TABLE_COLUMNS ? linkPath(layout, from, to) : undefined;
     if (path === undefined) return null;
 
+    const side = isCut ? undefined : sides.find((each) => each.nodes.includes(a));
     return (
       <g
         key={`${a} ${b}`}
         data-cut={isCut ? `${a}-${b}` : undefined}
-        stroke={`var(--${isMarked ? 'bad' : 'line-strong'})`}
+        stroke={side ? sideColours(side).ink : `var(--${isMarked ? 'bad' : 'line-strong'})`}
       >
         {forth === back ? (
           <path
@@ -197,10 +213,9 @@ const Links = memo(function Links({ layout, nodes, sides, cut, aimedAt }: LinksP
 
   return (
     <Lines size={layout}>
+      {partition && <PartitionRegions partition={partition} />}
       {nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => link(a, b)))}
-      {layout.gaps.length > 0 && (
-        <path data-gap="" d={layout.gaps.join('')} stroke="var(--bad)" strokeWidth="3" strokeDasharray="9 8" />
-      )}
+      <SideLabels labels={places.flatMap((place) => fillSideLabel(place, undefined, isNamed))} />
     </Lines>
   );
 });

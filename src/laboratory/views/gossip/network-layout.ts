@@ -1,21 +1,20 @@
 // Places each node's card, which holds its membership table, as the Overview places it, and joins the cards by links.
 
 import type { NodeId } from '#base/ids.ts';
-import type { Sides } from '#simulator/trace/facts/partition.ts';
 import type { Size } from '../../browser/use-size';
 import { layoutNetwork } from '../network/layout/network-layout';
+import { layoutPartition, type PartitionShape } from '../network/layout/partition-layout';
+import type { Side } from '../network/scene/partition-sides';
 import { type Box, centreOf, distanceToBox } from '../picture/geometry/label-placement';
 import { distance, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
-import { bottomOf, FONT, type PictureLayout, pathThrough, rightOf } from '../picture/picture-layout';
+import { bottomOf, FONT, type PictureLayout, pathThrough } from '../picture/picture-layout';
 
 /** In a larger cluster, a card has only the entry of the node in question. */
 export const MAX_TABLE_COLUMNS = 6;
 
 export interface GossipLayout extends PictureLayout {
   readonly cards: ReadonlyMap<NodeId, Box>;
-  /** The sides of a partition, and the lines between them. */
-  readonly sides: readonly Box[];
-  readonly gaps: readonly string[];
+  readonly partition: PartitionShape | undefined;
 }
 
 const CARD = { height: 124, brief: 88, padding: 20, narrowest: 158 } as const;
@@ -29,8 +28,9 @@ const GAPS = [
 /** A card with narrower cells has small numbers. */
 export const LARGE_CELL_WIDTH = 36;
 const GROWTH = 40;
+const MARGIN = 3;
 
-export function layOutGossip(nodes: readonly NodeId[], sides: Sides, room: Size): GossipLayout {
+export function layOutGossip(nodes: readonly NodeId[], sides: readonly Side[], room: Size): GossipLayout {
   const hasTables = nodes.length <= MAX_TABLE_COLUMNS;
   const height = hasTables ? CARD.height : CARD.brief;
   const widths = hasTables ? CELL_WIDTHS.map((cell) => cell * nodes.length + CARD.padding) : [];
@@ -38,35 +38,22 @@ export function layOutGossip(nodes: readonly NodeId[], sides: Sides, room: Size)
     (width, i) =>
       GAPS.map((gap, j) => ({ cost: 0.1 * (i + j), size: { fontPx: FONT.large, lines: 2, width, height, gap } })),
   );
-  const groups = sides.map((side) => ({ name: '', shortName: '', nodes: side }));
 
   // A picture that has no room for all cards grows downwards.
-  for (let grown = Math.max(room.height, height + 8); ; grown += GROWTH) {
-    const area = { x: 3, y: 3, width: room.width - 6, height: grown - 6 };
-    const style = { fontPx: FONT.large, isLargeType: false, shape: 'plain' } as const;
-    const { slots, card, panels, axis } = layoutNetwork({
-      ...style,
-      area,
-      nodes,
-      groups,
-      sizes,
-      isCompact: false,
-    });
-    if (card === undefined && room.width > 2 * CARD.narrowest) continue;
+  const grow = (groups: readonly Side[]) => {
+    for (let grown = Math.max(room.height, height + 2 * MARGIN + 2); ; grown += GROWTH) {
+      const area = { x: MARGIN, y: MARGIN, width: room.width - 2 * MARGIN, height: grown - 2 * MARGIN };
+      const style = { fontPx: FONT.large, isLargeType: false, shape: 'plain' } as const;
+      const layout = layoutNetwork({ ...style, area, nodes, groups, sizes, isCompact: false });
+      if (layout.card !== undefined || room.width <= 2 * CARD.narrowest) return { ...layout, area };
+    }
+  };
+  const { slots, panels, area, partition } = layoutPartition(grow([]), sides, () => grow(sides));
 
-    const boxes = panels.map(({ box }) => box);
-    const gaps = boxes.slice(1).map((box, i) => {
-      const before = boxes[i] ?? box;
-      return axis === 'x'
-        ? `M${(rightOf(before) + box.x) / 2} 0V${grown}`
-        : `M0 ${(bottomOf(before) + box.y) / 2}H${room.width}`;
-    });
-
-    const [first] = slots.values();
-    const isCrowded =
-      (first?.width ?? 0) < (widths[1] ?? 0) || (sides.length === 0 && room.height < 2.7 * height && nodes.length > 4);
-    return { width: room.width, height: grown, cards: slots, sides: boxes, gaps, isCrowded };
-  }
+  const [first] = slots.values();
+  const isLow = panels.length === 0 && room.height < 2.7 * height && nodes.length > 4;
+  const isCrowded = (first?.width ?? 0) < (widths[1] ?? 0) || isLow;
+  return { width: room.width, height: area.height + 2 * MARGIN, cards: slots, partition, isCrowded };
 }
 
 export interface LinkPath {

@@ -1,7 +1,6 @@
-// Gives the Gossip view the network's gestures: cutting and healing links, the lasso and a node's menu.
+// Gives the Gossip view the network's gestures: cutting and healing links, the lasso, changing sides and the menus.
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';
-import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useAllows, useShows } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
@@ -10,7 +9,9 @@ import { NetworkTooltip } from '../network/controls/network-tooltip';
 import { NodeContextMenu } from '../network/controls/node-context-menu';
 import { linkAt, type Target } from '../network/controls/pointer-targets';
 import { useNetworkGestures } from '../network/controls/use-network-gestures';
-import { GestureStroke } from '../network/network-overlays';
+import { sideAt } from '../network/layout/partition-layout';
+import { LinkContextMenu } from '../network/links/link-context-menu';
+import { DraggedCard, GestureStroke } from '../network/network-overlays';
 import { cutDirection, type ShownLink } from '../network/scene/link-lines';
 import { centreOf, distanceToBox } from '../picture/geometry/label-placement';
 import type { Point } from '../picture/geometry/ring-geometry';
@@ -54,7 +55,6 @@ function geometryOf({ layout, scale }: Fitted<GossipLayout>, nodes: readonly Nod
 export function useGossipGestures(fitted: Fitted<GossipLayout>, nodes: readonly NodeId[], cut: readonly string[]) {
   const { boxes, points, links, size } = useMemo(() => geometryOf(fitted, nodes, new Set(cut)), [fitted, nodes, cut]);
   const { scale } = useTheme();
-  const { toggleNode } = useActions();
   const canAct = useCanAct();
   const canCut = useAllows('cut') && canAct;
   const hasDialogs = useShows('secondary-controls');
@@ -78,16 +78,12 @@ export function useGossipGestures(fitted: Fitted<GossipLayout>, nodes: readonly 
     if (anchor) setMenu({ node, anchor });
   };
 
-  const onDoubleClick = () => {
-    closeMenu();
-    if (menu !== undefined) void toggleNode(menu.node);
-  };
-
-  const { handlers, hovered, stroke, meaning } = useNetworkGestures({
+  const { handlers, hovered, stroke, meaning, drag, linkMenu } = useNetworkGestures({
     links,
     points,
     canCut,
     targetAt,
+    sideAt: ({ x, y }) => sideAt(fitted.layout.partition, { x: x / fitted.scale, y: y / fitted.scale }),
     openMenu,
     click: closeMenu,
   });
@@ -100,10 +96,12 @@ export function useGossipGestures(fitted: Fitted<GossipLayout>, nodes: readonly 
     <div ref={layer} className="contents">
       {stroke && <GestureStroke stroke={stroke} loop={meaning?.kind === 'lasso'} />}
       {tooltip && tooltipAt && <NetworkTooltip about={tooltip} at={tooltipAt} layout={size} {...{ boxes, scale }} />}
+      {drag && <DraggedCard drag={drag} width={size.width} />}
+      {linkMenu && canCut && <LinkContextMenu {...linkMenu} />}
       {menu && canAct && (
         <NodeContextMenu key={menu.node} {...menu} hasDialogs={hasDialogs} hasDetails={false} onClose={closeMenu} />
       )}
     </div>
   );
-  return { handlers: { ...handlers, onDoubleClick }, canCut, aimedAt, overlays };
+  return { handlers: { ...handlers, onDoubleClick: closeMenu }, canCut, aimedAt, overlays };
 }

@@ -1,6 +1,6 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
-import { useContext } from 'react';
+import { useContext, useMemo } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { useGuidance } from '../../guidance/guidance';
@@ -10,13 +10,14 @@ import { useUiStore } from '../../state/ui-store';
 import type { ResolvedTheme } from '../common/use-theme';
 import { type Label, NODE_LOOKS } from '../picture/geometry/label';
 import { alongBand } from '../picture/geometry/label-placement';
-import { angleOf } from '../picture/geometry/ring-geometry';
+import { angleOf, clamp } from '../picture/geometry/ring-geometry';
 import { useStableValue } from '../picture/use-stable-value';
 import { BandWalk, boxesOfWalk, layOutBandWalk } from './band/band-walk';
 import type { LayerProps } from './cards/use-network';
 import { ClientLayer } from './clients/client-layer';
 import { ContextCards } from './clients/context-cards';
-import { useDocks } from './clients/use-docks';
+import { wallAlong } from './clients/dock-areas';
+import { type Dock, useDocks } from './clients/use-docks';
 import { NetworkHeader } from './controls/network-header';
 import { NetworkToolbar } from './controls/network-toolbar';
 import { ShrinkButton } from './controls/shrink-button';
@@ -25,6 +26,7 @@ import { LabelLayer } from './labels/label-layer';
 import { describeLabels } from './labels/label-text';
 import { type LabelContext, layOutLabels } from './labels/network-labels';
 import { panelHeadings } from './labels/panel-headings';
+import { fillSideLabel, placeSideLabels } from './labels/side-labels';
 import { hasShrinkButton } from './layout/network-mode';
 import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
@@ -78,14 +80,20 @@ export function NetworkAnnotations({
   const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [], resting: [] } : shown);
 
   const { clients } = annotations;
-  const headings = panelHeadings(frame, network, annotations.summaries, hidden);
+  const headings = network.partition ? [] : panelHeadings(network.panels);
   const key = scene.selectedKey;
   const walk = layOutBandWalk(frame, key);
   const walkBoxes = boxesOfWalk(walk);
-  const docks = useDocks({ frame, scene, network, view }, annotations, headings, walkBoxes);
+  const walls = useMemo(() => network.partition?.lines.flatMap(wallAlong) ?? [], [network.partition]);
+  const strips = network.partition?.regions.flatMap(({ heading }) => (heading ? { box: heading } : [])) ?? headings;
+  const docks = useDocks({ frame, scene, network, view }, annotations, strips, [...walkBoxes, ...walls]);
+  const sideLabels = useSidePlaces({ frame, network }, docks).flatMap((place) => {
+    const summary = annotations.summaries[frame.sides.findIndex(({ number }) => number === place.side.number)];
+    return fillSideLabel(place, frame.isCompact ? undefined : summary, scene.shows.sideNames);
+  });
 
   const context: LabelContext = {
-    ...{ frame, scene, network, headings, walkBoxes },
+    ...{ frame, scene, network, headings, sideLabels, walkBoxes },
     docks,
     setting: isTour ? 'lesson' : 'laboratory',
     keys: () => lab.trace.latest().versions.keys(),
@@ -127,6 +135,25 @@ export function NetworkAnnotations({
       )}
     </>
   );
+}
+
+/** How wide a dock becomes with a request and its result, in em. */
+const USUAL_DOCK_EM = 24;
+
+function useSidePlaces({ frame, network }: Pick<LayerProps, 'frame' | 'network'>, given: readonly Dock[]) {
+  const { partition, slots } = network;
+  const docks = useStableValue(
+    given.map(({ box, area, fontPx }) => {
+      const width = Math.min(area.box.width, USUAL_DOCK_EM * fontPx);
+      const x = clamp(area.anchor.x - width / 2, area.box.x, area.box.x + area.box.width - width);
+      return { box, reach: { ...box, x, width } };
+    }),
+  );
+
+  return useMemo(() => {
+    const style = { fontPx: frame.stage.fontPx, hasAvailability: !frame.isCompact, docks };
+    return partition === undefined ? [] : placeSideLabels(partition, slots, style);
+  }, [partition, slots, frame, docks]);
 }
 
 /** Names the key that a join follows. */

@@ -18,6 +18,7 @@ const JoinWalk = prefetchedComponent(async () => (await import('./band/join-walk
 const NetworkSuspicions = prefetchedComponent(async () => (await import('./network-overlays')).NetworkSuspicions);
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
+const PartitionRegions = prefetchedComponent(async () => (await import('./nodes/partition-marks')).PartitionRegions);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
@@ -31,6 +32,7 @@ interface NetworkDrawingProps extends LayerProps {
 export function NetworkDrawing(props: NetworkDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout } = frame;
+  const { partition, panels } = network;
   const { name, isNamed } = scene.selectedKey ?? {};
 
   return (
@@ -41,13 +43,14 @@ export function NetworkDrawing(props: NetworkDrawingProps) {
       height={layout.height}
       className="absolute inset-0 block"
     >
-      {network.panels.length > 0 && <GroupPanels panels={network.panels} gaps={network.paths.gaps} />}
+      {partition && <PartitionRegions partition={partition} />}
+      {!partition && panels.length > 0 && <GroupPanels panels={panels} />}
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
       {hasBand(frame.mode) && <HashRing {...props} />}
       <NetworkLinks
-        links={network.links}
+        links={[...network.links, ...(meaning?.links.filter(({ isDormant }) => isDormant) ?? [])]}
         hovered={target?.kind === 'link' ? target.link.id : undefined}
         intent={target?.kind === 'link' ? target.intent : undefined}
         threatened={new Set((meaning?.links ?? []).map((link) => link.id))}

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { omitUndefined } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useActions, useQuietView } from '../../context/lab-context';
+import { useQuietView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';
 import { useScreen } from '../../screen/use-screen';
 import { setKey } from '../../state/selected-key';
@@ -18,10 +18,13 @@ import { type Target, targetAt } from './controls/pointer-targets';
 import { useNetworkGestures } from './controls/use-network-gestures';
 import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/network-mode';
+import { sideAt } from './layout/partition-layout';
 import { NetworkDrawing } from './network-drawing';
 
 const EnlargedRing = prefetchedComponent(async () => (await import('../ring/enlarged-ring')).EnlargedRing);
 const GestureStroke = prefetchedComponent(async () => (await import('./network-overlays')).GestureStroke);
+const DraggedCard = prefetchedComponent(async () => (await import('./network-overlays')).DraggedCard);
+const LinkContextMenu = prefetchedComponent(async () => (await import('./links/link-context-menu')).LinkContextMenu);
 const NetworkTooltip = prefetchedComponent(async () => (await import('./controls/network-tooltip')).NetworkTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const NetworkAnnotations = prefetchedComponent(async () => (await import('./network-annotations')).NetworkAnnotations);
@@ -34,7 +37,6 @@ interface NetworkLayersProps extends Omit<LayerProps, 'network'> {
 export function NetworkLayers({ frame, scene, view, hasHeader = false }: NetworkLayersProps) {
   const { live } = useQuietView();
   const theme = useTheme();
-  const actions = useActions();
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hidesParts = useScreen(({ hidden }) => hidden.length > 0);
   const cards = useRef<HTMLUListElement>(null);
@@ -47,7 +49,7 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
 
   const network = useNetwork(frame, scene, view, showsDetails ? selectedNode : undefined, hoveredNode ?? selectedNode);
   const { layout, mode } = frame;
-  const { boxes, points, links } = network;
+  const { boxes, points, links, dormantLinks, partition } = network;
 
   const openMenu = (node: NodeId, byKey = false) => {
     selectTarget({ kind: 'node', node });
@@ -65,9 +67,11 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
   const targets = { ...scene, ...network, layout, mode, tokens: frame.ring.tokens };
   const gestures = useNetworkGestures({
     links,
+    dormantLinks,
     points,
     canCut: live,
     targetAt: (point, oneWay) => targetAt(targets, point, oneWay),
+    sideAt: (point) => sideAt(partition, point),
     click: (clicked) => {
       closeMenu();
       selectTarget(clicked);
@@ -93,7 +97,7 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
   const isNeutral = hasNodeColours(mode) && scene.shows.owners;
   return (
     <CrossFade
-      arrangement={JSON.stringify([mode, frame.hosts, frame.sides, network.hub])}
+      arrangement={JSON.stringify([mode, frame.hosts, network.panels.map(({ group }) => group.nodes), network.hub])}
       data-mode={mode}
       data-about={scene.selectedKey?.isNamed ? scene.selectedKey.name : undefined}
       className="absolute inset-0"
@@ -106,7 +110,7 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
         onDoubleClick={() => {
           if (menuNode === undefined) return;
           closeMenu();
-          void actions.toggleNode(menuNode);
+          if (scene.controls === 'all') selectTarget({ kind: 'node', node: menuNode });
         }}
       >
         <NetworkDrawing {...{ frame, scene, network, view, target, meaning }} />
@@ -125,6 +129,8 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
+      {gestures.drag && <DraggedCard drag={gestures.drag} width={layout.width} />}
+      {gestures.linkMenu && live && <LinkContextMenu {...gestures.linkMenu} />}
       {tooltip !== undefined && tooltipAt !== undefined && (
         <NetworkTooltip about={tooltip} at={tooltipAt} {...overlay} />
       )}

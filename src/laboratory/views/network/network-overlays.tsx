@@ -1,11 +1,13 @@
-// Marks that come and go: the line of a drag, the ranges that a ring change moves, and suspicions.
+// Marks that come and go: the line or the card of a drag, the ranges that a ring change moves, and suspicions.
 import { nodeColour } from '../../format/node-colours';
 import { bandPath } from '../picture/geometry/band-path';
 import { pointAtAngle } from '../picture/geometry/ring-geometry';
 import { Arrow } from '../picture/picture';
 import type { LayerProps } from './cards/use-network';
 import type { Stroke } from './controls/stroke';
+import type { CardDrag } from './controls/use-network-gestures';
 import { JOIN_COLOUR } from './scene/join';
+import { sideColours } from './scene/partition-sides';
 import type { SuspicionLine } from './scene/suspicion-lines';
 
 /** The line that the user is dragging, above the cards. */
@@ -23,6 +25,27 @@ export function GestureStroke({ stroke, loop }: { readonly stroke: Stroke; reado
         strokeDasharray={loop ? '6 5' : undefined}
       />
     </svg>
+  );
+}
+
+/** Follows the pointer while a card is dragged, and says what dropping it would do. The card itself stays. */
+export function DraggedCard({ drag: { node, at, to }, width }: { readonly drag: CardDrag; readonly width: number }) {
+  return (
+    <div className="absolute inset-0 z-3 cursor-grabbing">
+      <p
+        data-dragged={node}
+        className="absolute rounded-xl border-2 border-line-strong bg-panel px-3 py-2 text-base whitespace-nowrap shadow-raised"
+        style={{
+          left: at.x,
+          top: at.y,
+          // It shifts with its place, and so never leaves the picture sideways.
+          translate: `${(-100 * at.x) / width}% -115%`,
+          ...(to && { borderColor: sideColours(to).ink, background: sideColours(to).tint }),
+        }}
+      >
+        {to ? `Move ${node} to ${to.name}` : `Drag ${node} across the line`}
+      </p>
+    </div>
   );
 }
 

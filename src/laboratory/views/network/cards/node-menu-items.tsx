@@ -3,10 +3,12 @@
 import type { NodeId } from '#base/ids.ts';
 import { ClusterActionMenuItem, MenuItem } from '#laboratory/components/menu-item.tsx';
 import { useActions, useView } from '#laboratory/context/lab-context.tsx';
+import { useNodes } from '#laboratory/context/nodes.ts';
 import type { Action } from '#laboratory/guidance/parts.ts';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { powerVerb } from '#laboratory/selectors/node-conditions.ts';
 import { type Dialog, openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
+import { partitionSides } from '../scene/partition-sides';
 
 interface NodeMenuItemsProps {
   readonly node: NodeId;
@@ -14,6 +16,25 @@ interface NodeMenuItemsProps {
   readonly hasDialogs?: boolean;
   /** False in a view that shows the selected node's details itself. */
   readonly hasDetails?: boolean;
+}
+
+/** With more sides than this, the items would fill the menu. */
+const MAX_SIDES = 8;
+const MAX_HINTED_NODES = 4;
+
+/** One item for each other side of a partition. */
+function MoveItems({ node }: { readonly node: NodeId }) {
+  const { view } = useView();
+  const { moveToSide } = useActions();
+  const sides = partitionSides(useNodes(), view);
+  const others = sides.filter(({ nodes }) => !nodes.includes(node));
+  if (others.length === sides.length || sides.length > MAX_SIDES) return null;
+
+  return others.map(({ name, nodes }) => (
+    <ClusterActionMenuItem key={name} onSelect={() => nodes[0] && void moveToSide(node, nodes[0])}>
+      {`Move to ${name}${nodes.length > MAX_HINTED_NODES ? '' : ` (${nodes.join(', ')})`}`}
+    </ClusterActionMenuItem>
+  ));
 }
 
 export function NodeMenuItems({ node, hasDialogs = true, hasDetails = hasDialogs }: NodeMenuItemsProps) {
@@ -45,6 +66,7 @@ export function NodeMenuItems({ node, hasDialogs = true, hasDetails = hasDialogs
       {may('cut') && (
         <>
           <hr className="my-1 border-line" />
+          <MoveItems node={node} />
           <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>
             Isolate: cut all its links
           </ClusterActionMenuItem>

@@ -6,12 +6,14 @@ import { useLab } from '#laboratory/context/lab-context.tsx';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { type Box, boxAround, centreOf } from '../../picture/geometry/label-placement';
-import { createMessagePaths, type Gap, type MessagePaths } from '../../picture/geometry/message-paths';
-import { inDifferentGroups } from '../../picture/geometry/node-groups';
+import { createMessagePaths, type MessagePaths, segmentsOf } from '../../picture/geometry/message-paths';
+import { inDifferentGroups, type NodeGroup } from '../../picture/geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../../picture/geometry/ring-geometry';
 import { useStableValue } from '../../picture/use-stable-value';
+import { dockFontPx } from '../layout/card-sizes';
 import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
-import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
+import { layoutNetwork, type Panel } from '../layout/network-layout';
+import { layoutPartition, type PartitionedLayout, type PartitionShape } from '../layout/partition-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
@@ -29,9 +31,11 @@ export interface Network {
   readonly panels: readonly Panel[];
   /** The room that each card may fill. */
   readonly slots: ReadonlyMap<NodeId, Box>;
-  /** The place of the Heal button, if a partition's line has room for it. */
+  readonly partition: PartitionShape | undefined;
   readonly heal?: Box | undefined;
   readonly links: readonly ShownLink[];
+  /** The links of stopped nodes, which are drawn only while a slice crosses them. */
+  readonly dormantLinks: readonly ShownLink[];
   /** Set if only this node's links are drawn. */
   readonly hub: NodeId | undefined;
   readonly suspicions: readonly SuspicionLine[];
@@ -63,7 +67,6 @@ export function useNetwork(
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
-  const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
   const hasSuspicions = useShows('ring-details') && isGuided && frame.mode !== 'heat' && scene.shows.gossip;
   const hasFigure = useShows('mechanisms');
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
@@ -79,13 +82,14 @@ export function useNetwork(
   );
 
   const drawn = useStableValue(nodes.map(({ node, box }) => [node, box] as const));
-  const gaps = useStableValue(frame.sides.length === 0 ? [] : gapsBetween(layout));
+  const { panels, slots, partition } = layout;
   const geometry = useMemo(() => {
     const boxes = new Map([...heatDots(frame), ...drawn]);
     const points = new Map([...boxes].map(([node, box]) => [node, centreOf(box)]));
     const ends = hub === undefined ? boxes : linkEndsFacing(hub, boxes);
+    const gaps = partition?.lines.flatMap(segmentsOf) ?? [];
     return { boxes, points, paths: createMessagePaths(ends, gaps, frame.fixed?.panels) };
-  }, [frame, drawn, gaps, hub]);
+  }, [frame, drawn, partition, hub]);
 
   const { sides, datacenters } = frame;
   const links = linksToShow(geometry.paths, view, {
@@ -93,7 +97,7 @@ export function useNetwork(
     datacenters,
     involved,
     hasRegions: frame.mode === 'regions',
-    sides: gaps.length === 0 ? [] : sides,
+    sides: partition === undefined ? [] : sides,
     reserved: layout.panels.map(({ heading }) => heading),
   }).filter(({ from, to }) => hub === undefined || from === hub || to === hub);
   // An arrow across a partition would look like a message. Between regions, only the focused node's are drawn.
@@ -103,15 +107,14 @@ export function useNetwork(
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
-  const { panels, slots } = layout;
-  const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], frame.stage.fontPx);
   return {
     ...geometry,
     nodes,
     panels,
     slots,
-    heal,
-    links,
+    partition,
+    links: links.filter(({ isDormant }) => !isDormant),
+    dormantLinks: links.filter(({ isDormant }) => isDormant),
     hub,
     suspicions,
     fontPx,
@@ -138,22 +141,31 @@ function involvedNodes(frame: NetworkFrame, scene: NetworkScene, view: ClusterVi
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean): NetworkLayout {
+function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean): PartitionedLayout {
   const { fixed, stage, hosts, isCompact, join } = frame;
-  if (fixed !== undefined) return fixed;
+  const area = stage.network;
+  if (fixed !== undefined) return { ...fixed, area };
 
   // The column would hide a cut between two members.
-  const column = join && !hasCuts ? layoutJoin(hosts, join.node, stage.network, stage) : undefined;
-  if (column !== undefined) return column;
+  const column = join && !hasCuts ? layoutJoin(hosts, join.node, area, stage) : undefined;
+  if (column !== undefined) return { ...column, area };
 
-  // A removed node belongs to no side, and stands with the last.
-  const strays = hosts.filter((node) => !frame.groups.some(({ nodes }) => nodes.includes(node)));
-  const groups = frame.groups.map((group, i, all) =>
-    i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
-  );
-  const isPartition = frame.sides.length > 0;
-  const hasDocks = stage.hasClients && stage.shape === 'plain' && (!stage.isBelowRing || isPartition);
-  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, isCompact, isPartition, hasDocks });
+  // A removed node belongs to no group, and stands with the last.
+  const withStrays = <Group extends NodeGroup>(groups: readonly Group[]) => {
+    const strays = hosts.filter((node) => !groups.some(({ nodes }) => nodes.includes(node)));
+    return groups.map((group, i) =>
+      i === groups.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
+    );
+  };
+  const sides = withStrays(frame.sides);
+  const request = { ...stage, area, nodes, isCompact };
+  const hasDocks = stage.hasClients && stage.shape === 'plain';
+
+  const groups = withStrays(frame.datacenters);
+  const whole = layoutNetwork({ ...request, groups, hasDocks: hasDocks && !stage.isBelowRing });
+  const inBands = () => ({ ...layoutNetwork({ ...request, groups: sides, isPartition: true, hasDocks }), area });
+  const dockPx = hasDocks ? dockFontPx(whole.card?.fontPx ?? stage.fontPx) : undefined;
+  return layoutPartition({ ...whole, area, dockFontPx: dockPx }, sides, inBands);
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: NetworkFrame) {
@@ -162,27 +174,3 @@ function heatDots({ mode, nodes, layout: { centre, inner } }: NetworkFrame) {
     ([node, angle]) => [node, boxAround(pointAtAngle(centre, orbit, angle), HEAT_DOT_PX, HEAT_DOT_PX)] as const,
   );
 }
-
-/** The button stands at the line's end, where no message dies. On a line shorter than `longLine`, it has no title. */
-const HEAL_EM = { width: 8.4, smallWidth: 3.4, height: 1.7, longLine: 34 };
-const MIN_HEAL_HEIGHT_PX = 24;
-
-function healBox(gap: Gap | undefined, fontPx: number): Box | undefined {
-  if (gap === undefined) return undefined;
-
-  const { axis, a, b } = gap;
-  const height = Math.max(MIN_HEAL_HEIGHT_PX, HEAL_EM.height * fontPx);
-  const smallWidth = HEAL_EM.smallWidth * fontPx;
-  if (axis === 'x') return boxAround({ x: b.x, y: b.y - 0.4 * height }, smallWidth, height);
-  if (b.x - a.x < HEAL_EM.longLine * fontPx) return boxAround({ ...b, x: b.x - smallWidth }, smallWidth, height);
-
-  const width = HEAL_EM.width * fontPx;
-  return boxAround({ ...b, x: b.x - width / 2 }, width, height);
-}
-
-const gapsBetween = ({ panels, axis }: NetworkLayout): readonly Gap[] =>
-  panels.slice(1).map(({ box }, i) => {
-    const { x, y, width, height } = panels[i]?.box ?? box;
-    const a = axis === 'y' ? { x, y: (y + height + box.y) / 2 } : { x: (x + width + box.x) / 2, y };
-    return { axis, a, b: axis === 'y' ? { ...a, x: x + width } : { ...a, y: y + height } };
-  });

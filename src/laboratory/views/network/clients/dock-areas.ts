@@ -3,14 +3,17 @@
 import { range, sort } from 'd3';
 import {
   type Box,
+  boxAround,
   boxesOverlap,
   centreOf,
   distanceToBox,
   insetBox,
   isBoxInside,
 } from '../../picture/geometry/label-placement';
-import { clamp, type Point } from '../../picture/geometry/ring-geometry';
+import { segmentsOf } from '../../picture/geometry/message-paths';
+import { clamp, distance, interpolatePoint, type Point } from '../../picture/geometry/ring-geometry';
 import { DOCK_EM } from '../layout/card-sizes';
+import { clearanceOf } from '../layout/side-outlines';
 
 export type Side = 'top' | 'bottom' | 'left' | 'right';
 
@@ -33,10 +36,13 @@ export interface DockSite {
   readonly offset: number;
 }
 
+/** A dock must not cover a solid. Its cable must not cross one that is a wall either. */
+type Solid = Box & { readonly isWall?: true };
+
 export interface Surroundings {
   readonly slots: readonly Box[];
   /** What else a dock must not cover. */
-  readonly solids: readonly Box[];
+  readonly solids: readonly Solid[];
   /** Points along the links, which a dock covers only if it must. */
   readonly linkPoints: readonly Point[];
   /** The outer side of a node faces away from this point. */
@@ -49,7 +55,7 @@ export interface Surroundings {
 const SEEDS = [
   { widthEm: 12, cost: 0 },
   { widthEm: 7.5, cost: 3 },
-  { widthEm: 4.6, cost: 9 },
+  { widthEm: DOCK_EM.leastWidth, cost: 9 },
 ];
 /** In units of 1 em of cable. */
 const COSTS = { inward: 2.5, sideways: 2, coversLink: 5, shift: 1.5 };
@@ -58,6 +64,18 @@ const SHIFTS = [0, -0.35, 0.35, -1.05, 1.05, -1.6, 1.6];
 const STEP_EM = 0.4;
 const MARGIN_PX = 3;
 const MAX_LINES = 5;
+
+const WALL_PX = 8;
+
+/** Covers the line of a partition with solids, which keep each dock on its node's side. */
+export const wallAlong = (line: readonly Point[]): readonly Solid[] =>
+  segmentsOf(line).flatMap(({ a, b }) => {
+    const count = Math.ceil(distance(a, b) / WALL_PX) || 1;
+    return range(count + 1).map((i) => ({
+      ...boxAround(interpolatePoint(a, b, i / count), WALL_PX, WALL_PX),
+      isWall: true,
+    }));
+  });
 
 /** Returns an area for each site, or undefined for one without room. The earlier ones choose first. */
 export function findDockAreas(
@@ -88,11 +106,15 @@ function bestSeed(site: DockSite, surroundings: Surroundings, taken: readonly Bo
     ...surroundings.solids,
     ...taken.map((box) => insetBox(box, -MARGIN_PX, -1)),
   ];
+  const walls = surroundings.solids.filter(({ isWall }) => isWall);
   let best: { readonly area: DockArea; readonly cost: number } | undefined;
 
   for (const { area, cost } of sort(candidates(site, surroundings), (each) => each.cost)) {
     if (best !== undefined && cost >= best.cost) break;
     if (!isBoxInside(area.box, site.bounds) || obstacles.some((box) => boxesOverlap(box, area.box))) continue;
+
+    const [a = area.anchor, b = a] = cableOf(area, site.slot);
+    if (walls.some((wall) => clearanceOf({ a, b }, wall) < 0)) continue;
 
     const total =
       cost + (surroundings.linkPoints.some((at) => distanceToBox(area.box, at) === 0) ? COSTS.coversLink : 0);

@@ -1,8 +1,7 @@
-// The actions on the whole cluster, in the picture's top right corner. Buttons that come and go stand at the far end,
-// so that the others keep their places.
+// The actions on the whole cluster, in the picture's top right corner. Redo, which comes and goes, stands at the far end,
+// and Heal stays while there is nothing to heal, so that the others keep their places.
 
 import { Scissors } from 'lucide-react';
-import type { ComponentProps } from 'react';
 import { isLargeCluster } from '#base/cluster-size.ts';
 import { countOf } from '#base/text/count-of.ts';
 import { redoLabel } from '#laboratory/actions/undo-choice.ts';
@@ -16,8 +15,6 @@ import { useAllows, useShows } from '#laboratory/screen/use-screen.ts';
 import { openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useTheme } from '../../common/use-theme';
-import { boxStyle } from '../../picture/card-text';
-import type { Box } from '../../picture/geometry/label-placement';
 import type { LayerProps, Network } from '../cards/use-network';
 import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
@@ -57,25 +54,17 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
   const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
   const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
   const offersCutting = hasRoomForTip && !disabled && hasWrite && hasOnlyRequests && isHealthy && !hasRedo;
-  const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
-  // Heal takes the place of Partition, if it stands on the line or if a narrow row has no room for both.
-  const healsInstead = network?.heal !== undefined || (isSmall && hasCuts && !hasAllCards);
   const row = `ml-auto shrink-0 ${isSmall ? 'gap-1' : 'gap-2'}`;
 
   return (
     <>
-      {mayCut && network?.heal && <HealOnLine box={network.heal} {...heal} />}
       {offersCutting && <CuttingTip />}
       <div
         data-controls=""
         className={`pointer-events-auto flex! ${isCompact ? `absolute top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : row}`}
       >
         <RedoButton {...look} />
-        {mayCut && hasCuts && !network?.heal && (
-          <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
-            Heal
-          </Button>
-        )}
+        {hasUndo && <UndoButton {...look} />}
         {isFull && !hasAllCards && !hasRegions && (
           <Menu trigger={<Button {...look}>All nodes</Button>}>
             {hosts.map((node) => (
@@ -95,7 +84,7 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
             Add node
           </Button>
         )}
-        {isFull && mayCut && !(hasTrafficButton && healsInstead) && !(hasRegions && isSmall) && (
+        {isFull && mayCut && !(hasRegions && isSmall) && (
           <Button
             {...look}
             disabled={disabled}
@@ -105,7 +94,18 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
             Partition
           </Button>
         )}
-        {hasUndo && <UndoButton {...look} />}
+        {mayCut && hasUndo && (
+          // It is not `disabled` by its own click, which would drop the keyboard's focus.
+          <Button
+            {...look}
+            {...(hasCuts ? { 'aria-label': healLabel(view) } : { 'aria-disabled': true, title: 'No link is cut' })}
+            disabled={disabled}
+            className={`${look.className ?? ''} ${hasCuts ? 'border-bad! bg-bad! text-panel! forced-color-adjust-none' : ''}`}
+            onClick={() => hasCuts && void healAll()}
+          >
+            Heal
+          </Button>
+        )}
         {hasTrafficButton && <TrafficButton {...look} />}
       </div>
     </>
@@ -120,29 +120,6 @@ function CuttingTip() {
         <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
       </p>
     </div>
-  );
-}
-
-function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'button'>) {
-  const hasTitle = box.width > 3 * box.height;
-
-  return (
-    <button
-      {...button}
-      type="button"
-      data-controls=""
-      className="group pointer-events-auto absolute z-2 flex! min-h-0! min-w-0! items-center rounded-md bg-stage text-bad"
-      style={boxStyle(box, box.height / 2)}
-    >
-      {hasTitle && (
-        <span aria-hidden className="px-[0.7em]">
-          Partition
-        </span>
-      )}
-      <span className="grid h-full flex-1 place-items-center rounded-md bg-bad shadow-sm leading-none font-semibold text-panel group-enabled:group-hover:brightness-110 group-disabled:opacity-45">
-        Heal
-      </span>
-    </button>
   );
 }
 

@@ -1,11 +1,15 @@
-// Pointer handling for the network: hover previews an action, click performs it, and drag cuts links or encircles nodes.
+// Pointer handling for the network: hover previews an action, click performs it, and drag cuts links, encircles
+// nodes, or moves a card to another side of a partition.
 
-import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, type PointerEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { useActions } from '#laboratory/context/lab-context.tsx';
+import { useAllows } from '#laboratory/screen/use-screen.ts';
 import { pointerPosition } from '../../common/canvas';
 import { distance, type Point } from '../../picture/geometry/ring-geometry';
+import type { LinkMenu } from '../links/link-context-menu';
 import type { ShownLink } from '../scene/link-lines';
+import type { Side } from '../scene/partition-sides';
 import { isSameTarget, linkAt, type Target } from './pointer-targets';
 import { interpretStroke, type Stroke } from './stroke';
 
@@ -14,19 +18,32 @@ interface Press {
   readonly from: Point;
   readonly target: Target | undefined;
   readonly lasso: boolean;
+  /** A press on one of a card's buttons can only begin a drag. */
+  readonly isOnControl: boolean;
   /** Whether this is the second press of a double click. */
   again: boolean;
+}
+
+/** A card that is being dragged. `to` is set while it is over another side than its own. */
+export interface CardDrag {
+  readonly node: NodeId;
+  readonly at: Point;
+  readonly to: Side | undefined;
 }
 
 type Hovered = { readonly target: Target; readonly at: Point; readonly oneWay: boolean } | undefined;
 
 export interface NetworkGestureActions {
   readonly links: readonly ShownLink[];
+  /** The undrawn links that a stroke cuts too. */
+  readonly dormantLinks?: readonly ShownLink[];
   /** The centre of each node. */
   readonly points: ReadonlyMap<NodeId, Point>;
   /** False while viewing history, which disables cutting and healing. */
   readonly canCut: boolean;
   targetAt(point: Point, oneWay: boolean): Target | undefined;
+  /** The side of a partition that is drawn at a point, if any. */
+  sideAt(point: Point): Side | undefined;
   /** A click on anything but a node. */
   click(target: Target | undefined): void;
   openMenu(node: NodeId): void;
@@ -36,9 +53,13 @@ export interface NetworkGestureActions {
 const DRAG_THRESHOLD_PX = 6;
 const STEP = 4;
 
-/** Buttons act by themselves. React also passes up the events of their menus, which are elsewhere in the document. */
-const isOnControl = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolean =>
-  !(target instanceof Element) || !currentTarget.contains(target) || target.closest('button') !== null;
+/** React also passes up the events of the buttons' menus, which are elsewhere in the document. */
+const isInPicture = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolean =>
+  target instanceof Node && currentTarget.contains(target);
+
+/** Buttons act by themselves. */
+const isOnControl = (event: MouseEvent<HTMLElement>): boolean =>
+  !isInPicture(event) || (event.target instanceof Element && event.target.closest('button') !== null);
 
 /** A drag that starts on a node or on the hash ring cuts nothing. */
 const canStartStroke = (target: Target | undefined): boolean =>
@@ -52,13 +73,27 @@ function withCurrentLink(hovered: Hovered, links: readonly ShownLink[]): Hovered
   return target && { ...hovered, target };
 }
 
-export function useNetworkGestures({ links, points, canCut, targetAt, click, openMenu, hover }: NetworkGestureActions) {
+/** Calls `cancel` when Escape is pressed while `isActive`. */
+function useEscape(isActive: boolean, cancel: () => void): void {
+  const onKey = useEffectEvent(({ key }: KeyboardEvent) => key === 'Escape' && cancel());
+  useEffect(() => {
+    if (!isActive) return;
+    const listener = (event: KeyboardEvent) => onKey(event);
+    window.addEventListener('keydown', listener);
+    return () => window.removeEventListener('keydown', listener);
+  }, [isActive]);
+}
+
+export function useNetworkGestures(given: NetworkGestureActions) {
+  const { links, dormantLinks = [], points, canCut, targetAt, sideAt, click, openMenu, hover } = given;
   const actions = useActions();
   const [hovered, setHovered] = useState<Hovered>();
   const [stroke, setStroke] = useState<Stroke>();
+  const [drag, setDrag] = useState<CardDrag>();
+  const [linkMenu, setLinkMenu] = useState<LinkMenu>();
+  const mayCut = useAllows('cut') && canCut;
   const press = useRef<Press | undefined>(undefined);
-  const drawing = stroke !== undefined;
-  const meaning = stroke && interpretStroke(stroke, links, points);
+  const meaning = stroke && interpretStroke(stroke, [...links, ...dormantLinks], points);
 
   const applyClick = (target: Target | undefined) => {
     if (target?.kind === 'node') return openMenu(target.node);
@@ -84,18 +119,9 @@ export function useNetworkGestures({ links, points, canCut, targetAt, click, ope
   const endGesture = () => {
     press.current = undefined;
     setStroke(undefined);
+    setDrag(undefined);
   };
-
-  useEffect(() => {
-    if (!drawing) return;
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      press.current = undefined;
-      setStroke(undefined);
-    };
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
-  }, [drawing]);
+  useEscape(stroke !== undefined || drag !== undefined, endGesture);
 
   const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
     const oneWay = event.altKey || event.shiftKey;
@@ -117,43 +143,74 @@ export function useNetworkGestures({ links, points, canCut, targetAt, click, ope
     setStroke({ path: [...(stroke?.path ?? [start.from]), at], lasso: start.lasso });
   };
 
+  const dragCard = (node: NodeId, { from }: Press, at: Point, event: PointerEvent<HTMLElement>) => {
+    if (drag === undefined && (distance(from, at) < DRAG_THRESHOLD_PX || !mayCut || !sideAt(from))) return;
+    if (drag === undefined) event.currentTarget.setPointerCapture(event.pointerId);
+    updateHover(undefined);
+    const side = sideAt(at);
+    setDrag({ node, at, to: side?.nodes.includes(node) ? undefined : side });
+  };
+
+  const dropCard = ({ node, to }: CardDrag) => {
+    const [peer] = to?.nodes ?? [];
+    if (peer !== undefined) void actions.moveToSide(node, peer);
+  };
+
   return {
+    drag,
+    linkMenu: linkMenu && { ...linkMenu, onClose: () => setLinkMenu(undefined) },
     hovered: withCurrentLink(hovered, links),
     meaning,
     stroke,
     handlers: {
       onPointerDown: (event: PointerEvent<HTMLElement>) => {
-        if (event.button !== 0 || press.current !== undefined || isOnControl(event)) return;
+        if (event.button !== 0 || press.current !== undefined || !isInPicture(event)) return;
         const from = pointerPosition(event);
         const target = targetAt(from, event.altKey || event.shiftKey);
-        press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
+        if (isOnControl(event) && target?.kind !== 'node') return;
+        // The click that closes a link's menu must not cut a link.
+        if (linkMenu !== undefined) return;
+
+        const { pointerId: pointer, shiftKey: lasso } = event;
+        press.current = { pointer, from, target, lasso, isOnControl: isOnControl(event), again: false };
       },
       onMouseDown: ({ detail }: MouseEvent<HTMLElement>) => {
         if (press.current !== undefined) press.current.again = detail > 1;
       },
       onPointerMove: (event: PointerEvent<HTMLElement>) => {
         const at = pointerPosition(event);
-        if (press.current === undefined) hoverAt(at, event);
-        else if (press.current.pointer === event.pointerId) extendStroke(press.current, at, event);
+        // A button that was released outside the picture has sent no event.
+        if (event.buttons === 0 && press.current?.pointer === event.pointerId) endGesture();
+
+        const start = press.current;
+        if (start === undefined) return linkMenu ? undefined : hoverAt(at, event);
+        if (start.pointer !== event.pointerId) return;
+        if (start.target?.kind === 'node') dragCard(start.target.node, start, at, event);
+        else extendStroke(start, at, event);
       },
       onPointerUp: (event: PointerEvent<HTMLElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
-        const isClick = distance(start.from, pointerPosition(event)) < DRAG_THRESHOLD_PX;
-        if (stroke !== undefined) applyStroke();
+        const isClick = !start.isOnControl && distance(start.from, pointerPosition(event)) < DRAG_THRESHOLD_PX;
+        if (drag !== undefined) dropCard(drag);
+        else if (stroke !== undefined) applyStroke();
         // Ignore the second click of a double click on a link, because it would undo the cut.
         else if (isClick && (!start.again || start.target?.kind !== 'link')) applyClick(start.target);
         endGesture();
         updateHover(undefined);
       },
       onContextMenu: (event: MouseEvent<HTMLElement>) => {
-        const isInPicture = event.target instanceof Node && event.currentTarget.contains(event.target);
-        const target = targetAt(pointerPosition(event), false);
-        if (!isInPicture || target?.kind !== 'node') return;
+        const at = pointerPosition(event);
+        const target = targetAt(at, false);
+        // A message that passes under the pointer must not hide its link.
+        const link = target?.kind === 'message' ? linkAt(links, at, false) : target;
+        if (!isInPicture(event) || !(target?.kind === 'node' || (link?.kind === 'link' && mayCut))) return;
 
         event.preventDefault();
         endGesture();
-        openMenu(target.node);
+        updateHover(undefined);
+        if (target?.kind === 'node') openMenu(target.node);
+        else if (link?.kind === 'link') setLinkMenu({ from: link.link.from, to: link.link.to, at });
       },
       onPointerLeave: () => updateHover(undefined),
       onPointerCancel: endGesture,

@@ -1,24 +1,25 @@
 // Paints the Overview's labels and the headings of its panels.
 import { memo } from 'react';
 import { LabelMarks } from '../../picture/label-marks';
+import { SideLabels } from '../nodes/partition-marks';
 import type { NetworkLabels } from './network-labels';
 
 export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: NetworkLabels }) {
   return (
     <svg aria-hidden className="pointer-events-none absolute inset-0 size-full">
-      {placed.headings.map(({ name, isSide, isUnavailable, fontPx, text, box }) => (
-        <g
+      {placed.headings.map(({ name, fontPx, text, box }) => (
+        <text
           key={name}
-          data-part="side"
-          data-side={isSide ? name : undefined}
+          x={box.x}
+          y={box.y + box.height / 2}
           fontSize={fontPx}
           dominantBaseline="central"
+          fill="var(--ink-2)"
         >
-          <text x={box.x} y={box.y + box.height / 2} fill={isUnavailable ? 'var(--bad)' : 'var(--ink-2)'}>
-            {text}
-          </text>
-        </g>
+          {text}
+        </text>
       ))}
+      <SideLabels labels={placed.sideLabels} />
       <LabelMarks labels={placed.labels} />
     </svg>
   );

@@ -42,6 +42,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
   const sides = Array.from({ length: fixed ? 0 : sideCount }, (_, side) => ({
     name: `Side ${side}`,
     shortName: `${side}`,
+    number: side,
     nodes: nodes.filter((_, i) => i % sideCount === side),
   }));
   const frame: NetworkFrame = {
@@ -62,7 +63,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
   const link = { id: 'slow', from, to, cut: 'no', crossesPartition: false, label: '20–80 ms −10%' } as const;
 
   const summaries = sides.map(() => ({ key, read: 'maybe', write: 'no' }) as const);
-  const headings = panelHeadings(frame, { panels }, summaries, []);
+  const headings = panelHeadings(panels);
 
   const walk = layOutBandWalk(frame, selectedKey);
 
@@ -72,6 +73,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
       setting,
       summaries,
       headings,
+      sideLabels: [],
       docks: [],
       walkBoxes: boxesOfWalk(walk),
       transfers: [],

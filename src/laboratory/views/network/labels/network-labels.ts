@@ -1,5 +1,5 @@
 // Places all of the Overview's labels, as a pure function of what it shows.
-import { mean } from 'd3';
+import { mean, range } from 'd3';
 import { countOf } from '#base/text/count-of.ts';
 import { truncateMiddle } from '#base/text/truncate.ts';
 import { nodeTextColour } from '#laboratory/format/node-colours.ts';
@@ -10,10 +10,12 @@ import {
   type Box,
   besideBand,
   boxAround,
+  centreOf,
+  isBoxInside,
   diagramBounds,
   labelPlacer,
 } from '../../picture/geometry/label-placement';
-import type { Segment } from '../../picture/geometry/message-paths';
+import { type Segment, segmentsOf } from '../../picture/geometry/message-paths';
 import { angleOf, distance, interpolatePoint, pointAtAngle } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../../picture/geometry/text-fit';
 import { namesTokenOwners } from '../../picture/geometry/token-positions';
@@ -33,14 +35,17 @@ import type { NetworkScene } from '../scene/use-network-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
 import type { PanelHeading } from './panel-headings';
+import type { SideLabel } from './side-labels';
 
 export interface LabelContext extends KeyLabelContext {
   readonly scene: Pick<NetworkScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
-  readonly network: Pick<Network, 'points' | 'links' | 'panels' | 'heal'> & {
+  readonly network: Pick<Network, 'points' | 'links' | 'panels'> & {
+    readonly partition?: Network['partition'];
     readonly nodes: readonly { readonly box: Box }[];
   };
   readonly summaries: readonly SideSummary[];
   readonly headings: readonly PanelHeading[];
+  readonly sideLabels: readonly SideLabel[];
   readonly docks: readonly Pick<Dock, 'box'>[];
   /** The marks of the key's walk. */
   readonly walkBoxes: readonly Box[];
@@ -52,6 +57,7 @@ export interface LabelContext extends KeyLabelContext {
 
 export interface NetworkLabels {
   readonly headings: readonly PanelHeading[];
+  readonly sideLabels: readonly SideLabel[];
   readonly labels: readonly PlacedLabel[];
   /** Everything that the messages' labels must keep clear of. */
   readonly taken: readonly Box[];
@@ -61,15 +67,15 @@ const CUT_MARK_PX = 22;
 const MAX_NAME_CHARACTERS = 12;
 
 export function layOutLabels(context: LabelContext): NetworkLabels {
-  const { frame, headings, docks } = context;
-  const occupied = [...occupiedBoxes(context), ...[...docks, ...headings].map(({ box }) => box)];
+  const { frame, headings, sideLabels, docks } = context;
+  const occupied = [...occupiedBoxes(context), ...[...docks, ...headings, ...sideLabels].map(({ box }) => box)];
   const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing(frame.mode) ? frame.layout : undefined);
 
   const onRing = frame.isCompact
     ? []
     : [...keyLabels(context), ...tokenLabels(context), ...rangeLabels(context), ...(context.dotLabels ?? [])];
-  const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context)], place);
-  return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
+  const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context), ...lineLabels(context)], place);
+  return { headings, sideLabels, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
 }
 
 function occupiedBoxes({ frame, network, walkBoxes, transfers, movable }: LabelContext): readonly Box[] {
@@ -81,7 +87,6 @@ function occupiedBoxes({ frame, network, walkBoxes, transfers, movable }: LabelC
     ...stage.corners,
     ...stage.clientSlots,
     ...(hasShrinkButton(frame) ? [shrinkButtonBox(stage)] : []),
-    ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
     ...walkBoxes,
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
@@ -132,6 +137,25 @@ function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
     zones: [besideLine(arrow, [0, -8, 8])],
   }));
   return [...settings, ...sizes];
+}
+
+const LINE_LABEL_STEP_PX = 12;
+
+/** Names the line of a partition, as far as possible from its middle, where the messages are lost. */
+function lineLabels({ frame, network: { partition }, setting }: LabelContext): Label[] {
+  if (partition === undefined || frame.isCompact || setting === 'lesson') return [];
+
+  const middle = centreOf(partition.area);
+  const spots = partition.lines
+    .flatMap(segmentsOf)
+    .flatMap(({ a, b }) => range(0, 1, LINE_LABEL_STEP_PX / (distance(a, b) || 1)).map((share) => interpolatePoint(a, b, share)))
+    .sort((a, b) => distance(b, middle) - distance(a, middle));
+  const onLine: Label['zones'][number] = ({ width, height }) =>
+    spots.map((at) => boxAround(at, width, height)).filter((box) => isBoxInside(box, partition.area));
+
+  const frameLook = { fill: 'var(--stage)', stroke: 'var(--bad)' };
+  const forms = [[{ text: 'Partition', fill: 'var(--bad)', isProse: true }]];
+  return [{ fontPx: LABEL_FONT_PX * frame.scale, frame: frameLook, forms, zones: [onLine] }];
 }
 
 export const shownTokens = ({ frame, scene }: Pick<LabelContext, 'frame' | 'scene'>) =>

@@ -5,7 +5,7 @@ import { clamp } from '../../picture/geometry/ring-geometry';
 
 const CARD_EM = { heading: 2.05, line: 1.8, bottom: 0.25, leastWidth: 7, gap: { width: 0.7, height: 0.45 } } as const;
 /** `height` is that of a dock with one line, and `plug` the length of its cable. */
-export const DOCK_EM = { height: 1.9, line: 1.7, plug: 0.7, padding: 1.05, gap: 0.35 } as const;
+export const DOCK_EM = { height: 1.9, line: 1.7, plug: 0.7, padding: 1.05, gap: 0.35, leastWidth: 4.6 } as const;
 export const LAPTOP_FONT_PX = 18;
 
 /** The space that each card may fill. A card with less to show is drawn smaller, from the same top left corner. */

@@ -40,8 +40,6 @@ export interface NetworkRequest extends CardStyle {
   readonly sizes?: ReturnType<typeof cardSizes>;
   /** Whether to keep strips above and below the nodes free for the clients' docks. */
   readonly hasDocks?: boolean;
-  /** How far the panels at the top extend above `area`. */
-  readonly headroom?: number;
   /** Whether the groups are the sides of a partition, whose headings then stand next to its line. */
   readonly isPartition?: boolean;
 }
@@ -199,7 +197,7 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
 
 /** Gives each group the room that it needs and a share of the rest. */
 function divide(request: NetworkRequest, attempt: Attempt) {
-  const { area, groups, fontPx, isCompact, isPartition, headroom = 0 } = request;
+  const { area, groups, fontPx, isCompact, isPartition } = request;
   const { axis, size, mayUseRows } = attempt;
   const { top, bottom } = stripsOf(request, attempt);
   const gap = PANEL_EM.gap * fontPx;
@@ -238,11 +236,11 @@ function divide(request: NetworkRequest, attempt: Attempt) {
 
     const isAtTop = axis === 'x' || i === 0;
     const hasFooter = isPartition && isAtTop;
-    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip);
+    const y = box.y + (hasFooter ? 0 : strip);
     const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding };
     return {
       group,
-      box: hasFooter ? { ...box, y: box.y - headroom, height: box.height + headroom } : box,
+      box,
       heading: { ...inner, y: hasFooter ? box.y + box.height - strip : box.y, height: heading },
       content: betweenStrips(inner, stripsOf(request, attempt, i)),
     };

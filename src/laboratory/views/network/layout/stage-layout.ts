@@ -11,8 +11,6 @@ export interface StageLayout extends CardStyle {
   /** The room of a ring that stands beside or above the network. */
   readonly ringArea?: Box;
   readonly network: Box;
-  /** How far the panels of a partition extend above `network`, behind the toolbar. */
-  readonly headroom?: number;
   readonly hasClients: boolean;
   /** Whether the clients can dock beside a ring above the network, so that it needs no strips for them. */
   readonly isBelowRing?: boolean;
@@ -95,8 +93,7 @@ export function layoutStage(request: StageRequest): StageLayout {
   const ring = layoutRing(request, undefined, 0);
   const plain = { ...style, hasClients, corners, ring, network: area, clientSlots: [] };
   if (isPair) return { ...plain, ...belowClients(request, area, fontPx) };
-  if (request.ring === 'none')
-    return { ...plain, headroom: hasToolbar && !isNarrowStage(request, textScale) ? top - margin : 0 };
+  if (request.ring === 'none') return plain;
 
   // Beside a large ring on a narrow stage, the nodes would form one column and hide the transfers between them.
   const minWidthEm = request.ring === 'large' && !hasClients ? MIN_WIDE.largeRingWidthEm : MIN_WIDE.widthEm;

@@ -27,6 +27,8 @@ export function NetworkLinks({ links, hovered, intent, threatened, scale }: Netw
   const cuts = links.filter((link) => link.cut !== 'no' && !link.crossesPartition).length;
   const marks = cuts <= MAX_MARKERS;
   const opacity = marks ? 1 : cuts <= MAX_DASHED ? 0.4 : 0.14;
+  const strengthOf = ({ isIdle, colour }: ShownLink) =>
+    isIdle && links.length > MAX_BOLD_LINKS ? 24 : colour ? 65 : 100;
   return (
     <g fill="none">
       {links.map((link) => (
@@ -34,7 +36,7 @@ export function NetworkLinks({ links, hovered, intent, threatened, scale }: Netw
           key={link.id}
           data-link={link.id}
           data-cut={link.cut}
-          stroke={`color-mix(in srgb, var(--line-strong) ${link.isIdle && links.length > MAX_BOLD_LINKS ? 24 : 100}%, transparent)`}
+          stroke={`color-mix(in srgb, ${link.colour ?? 'var(--line-strong)'} ${strengthOf(link)}%, transparent)`}
           style={{ cursor: 'pointer' }}
         >
           <LinkStroke

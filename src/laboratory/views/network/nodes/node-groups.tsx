@@ -1,41 +1,23 @@
-// Draws what lies behind groups of nodes: a panel for each side or datacenter, a partition's gaps, and quorums.
+// Draws what lies behind groups of nodes: a panel for each datacenter, and quorums.
 import { memo } from 'react';
 import type { NodeId } from '#base/ids.ts';
 import { type Box, centreOf, insetBox } from '../../picture/geometry/label-placement';
-import type { Gap } from '../../picture/geometry/message-paths';
 import type { Panel } from '../layout/network-layout';
 import type { Quorum } from '../scene/participants';
 
-interface GroupPanelsProps {
-  readonly panels: readonly Panel[];
-  /** Empty unless the panels are the sides of a partition. */
-  readonly gaps: readonly Gap[];
-}
-
-export const GroupPanels = memo(function GroupPanels({ panels, gaps }: GroupPanelsProps) {
-  const isPartition = gaps.length > 0;
+export const GroupPanels = memo(function GroupPanels({ panels }: { readonly panels: readonly Panel[] }) {
   return (
     <g pointerEvents="none">
       {panels.map(({ group, box, region }) => (
         <rect
           key={group.name}
           {...box}
-          {...(isPartition
-            ? { 'data-region': group.name }
-            : { 'data-datacenter': group.name, 'data-part': 'datacenter' })}
+          data-datacenter={group.name}
+          data-part="datacenter"
           rx="14"
           fill="var(--group)"
           stroke={region && 'var(--line-strong)'}
           className="forced-colors:stroke-line"
-        />
-      ))}
-      {gaps.map(({ a, b }) => (
-        <path
-          key={`${a.x} ${a.y}`}
-          d={`M${a.x} ${a.y}L${b.x} ${b.y}`}
-          stroke="var(--bad)"
-          strokeWidth="2.4"
-          strokeDasharray="7 5"
         />
       ))}
     </g>

@@ -8,6 +8,7 @@ import { useAllows } from '#laboratory/screen/use-screen.ts';
 import { type Direction, directionBetween, isFullyCut } from '#simulator/trace/facts/datacenters.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { distance, interpolatePoint } from '../../picture/geometry/ring-geometry';
+import { LATENCIES_MS, LinkCutItems } from '../links/link-cut-items';
 import type { PanelLink } from './region-labels';
 
 interface RegionLinkProps extends PanelLink {
@@ -15,7 +16,6 @@ interface RegionLinkProps extends PanelLink {
   readonly hasControls: boolean;
 }
 
-const LATENCIES_MS = [10, 40, 90, 140, 250];
 const HIT_WIDTH_PX = 24;
 
 export function RegionLink({ a, b, segment, labelAt: at, view, hasControls }: RegionLinkProps) {
@@ -103,16 +103,16 @@ function LinkItems({ from, to, forth, back }: LinkItemsProps) {
         `A round trip of ${2 * ms} ms does not fit in replicaTimeoutMs (${config.replicaTimeoutMs} ms), so every replica there would time out. Create a cluster with a higher replica timeout.`,
       );
   };
-  const item = (label: string, act: () => unknown) => (
-    <ClusterActionMenuItem onSelect={() => void act()}>{label}</ClusterActionMenuItem>
-  );
+  const isCut = { forth: isFullyCut(forth), back: isFullyCut(back) };
 
   return (
     <>
-      {forth.cut + back.cut > 0 && item('Heal', () => actions.healRegionLink(from, to))}
-      {!(isFullyCut(forth) && isFullyCut(back)) && item('Cut both ways', () => actions.cutRegionLink(from, to))}
-      {!isFullyCut(forth) && item(`Cut only ${from} → ${to}`, () => actions.cutRegionLink(from, to, true))}
-      {!isFullyCut(back) && item(`Cut only ${to} → ${from}`, () => actions.cutRegionLink(to, from, true))}
+      <LinkCutItems
+        {...{ from, to, isCut }}
+        canHeal={forth.cut + back.cut > 0}
+        cut={actions.cutRegionLink}
+        heal={actions.healRegionLink}
+      />
       <hr className="my-1 border-line" />
       {latencies.map((ms) => (
         <ClusterActionMenuItem key={ms} checked={current?.maxMs === ms} onSelect={() => setLatency(ms)}>

@@ -11,7 +11,7 @@ import { MAX_CLIENTS } from '#laboratory/state/client-form.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import type { Settings, SiblingSummary } from '#simulator/trace/events/event.ts';
 import { returnedValues } from '#simulator/trace/events/response-values.ts';
-import { partitionStart } from '#simulator/trace/facts/partition.ts';
+import { partitionOf } from '#simulator/trace/facts/numbered-sides.ts';
 import { isSampleRequest, isSampleUpdate } from '#simulator/trace/facts/sample-writes.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
@@ -114,10 +114,7 @@ export function annotationsOf(
 
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
-  const partitionedAt = partitionStart(
-    view,
-    sides.map(({ nodes }) => nodes),
-  );
+  const partitionedAt = sides.length === 0 ? 0 : partitionOf([...view.nodes.keys()], view).since;
   const clients = requests
     .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
     .filter((request) => !isSampleUpdate(request))

@@ -7,6 +7,7 @@ import type { LinkLine } from '../../picture/geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../../picture/geometry/message-paths';
 import { inDifferentGroups, type NodeGroup } from '../../picture/geometry/node-groups';
 import { distance, interpolatePoint, MAX_NODES_WITH_LINKS, type Point } from '../../picture/geometry/ring-geometry';
+import { type Side, sideColours } from './partition-sides';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;
@@ -17,6 +18,10 @@ export interface ShownLink extends LinkLine {
   readonly crossesPartition: boolean;
   /** Whether it joins a node that plays no part for the selected key. */
   readonly isIdle?: boolean;
+  /** Whether it is left undrawn, because it is intact but one of its nodes is down. A slice still cuts it. */
+  readonly isDormant?: boolean;
+  /** The colour of the partition's side that it is within. */
+  readonly colour?: string | undefined;
   /** Latency, loss and duplication, if the link's defaults were overridden. */
   readonly label: string | undefined;
   /** Position of the cut marker: the midpoint unless it is obstructed. */
@@ -28,7 +33,7 @@ interface LinkOptions {
   /** The nodes that play a part for the selected key. */
   readonly involved?: readonly NodeId[];
   /** The sides of a partition, if a gap separates them. */
-  readonly sides?: readonly NodeGroup[];
+  readonly sides?: readonly Side[];
   readonly datacenters?: readonly NodeGroup[];
   /** Regions have one link for each pair of them, and their nodes stand too close for any but the faulty ones. */
   readonly hasRegions?: boolean;
@@ -63,14 +68,18 @@ export function linksToShow(
     const label = linkOverrideLabel(view.links, from, to);
     const a = boxes.get(from);
     const b = boxes.get(to);
-    if (a === undefined || b === undefined || (!bothLive && cut === 'no' && label === undefined)) return [];
+    if (a === undefined || b === undefined) return [];
     if (hasRegions && (inDifferentGroups(datacenters, from, to) || (cut === 'no' && label === undefined))) return [];
 
     const segment = linkSegment(a, b);
     const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
     const isIdle = from !== focus && to !== focus && !(involved.includes(from) && involved.includes(to));
     if (segment === undefined) return [];
-    return { id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, isIdle, label };
+
+    const isDormant = !bothLive && cut === 'no' && label === undefined;
+    const side = sides.find(({ nodes }) => nodes.includes(from));
+    const colour = side && sideColours(side).ink;
+    return { id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, isIdle, isDormant, colour, label };
   });
   const isCrowded = shown.filter((link) => link.crossesPartition).length > MAX_LINKS_ACROSS_PARTITION;
   const kept = shown.filter(

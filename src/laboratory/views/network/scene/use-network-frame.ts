@@ -25,7 +25,7 @@ import { type Join, joiningNode, joinOf } from './join';
 import { useLargeRing, useShownBeat } from './large-ring';
 import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
-import { partitionSides } from './partition-sides';
+import { partitionSides, type Side } from './partition-sides';
 
 export interface NetworkFrame extends ModeLayout {
   readonly ring: ReturnType<typeof ringOf>;
@@ -41,7 +41,7 @@ export interface NetworkFrame extends ModeLayout {
   /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
-  readonly sides: readonly NodeGroup[];
+  readonly sides: readonly Side[];
   /** Empty unless there are several datacenters. */
   readonly datacenters: readonly NodeGroup[];
   /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
@@ -207,7 +207,7 @@ function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeG
 }
 
 /** Names a side of a partition after its datacenters, if it contains only whole datacenters. */
-function withDatacenterName(side: NodeGroup, datacenters: readonly NodeGroup[]): NodeGroup {
+function withDatacenterName(side: Side, datacenters: readonly NodeGroup[]): Side {
   const present = datacenters.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
   const name = present.map((dc) => dc.name).join(' + ');
   const isWhole = present.flatMap(({ nodes }) => nodes).length === side.nodes.length;

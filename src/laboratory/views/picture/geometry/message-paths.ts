@@ -10,10 +10,8 @@ export interface Segment {
   readonly b: Point;
 }
 
-/** The middle of the gap between two sides of a partition. */
-export interface Gap extends Segment {
-  readonly axis: 'x' | 'y';
-}
+export const segmentsOf = (line: readonly Point[]): readonly Segment[] =>
+  line.slice(1).map((b, i) => ({ a: line[i] ?? b, b }));
 
 export interface Path extends Segment {
   /** The fraction of the line at which a cut is marked. */
@@ -27,7 +25,8 @@ interface Region {
 
 export interface MessagePaths {
   readonly boxes: ReadonlyMap<NodeId, Box>;
-  readonly gaps: readonly Gap[];
+  /** The line of a partition. */
+  readonly gaps: readonly Segment[];
   /** Each node's region, if regions have panels. Messages between two regions share the link between their panels. */
   readonly regions: ReadonlyMap<NodeId, Region>;
   /** Paths by `from>to`, computed on demand. */
@@ -57,14 +56,18 @@ export function linkSegment(from: Box, to: Box, marginX = EDGE_PX, marginY = mar
 }
 
 /** Returns the fraction of a segment at which it first crosses a gap, or undefined if it crosses none. */
-export function gapCrossing({ a, b }: Segment, gaps: readonly Gap[]): number | undefined {
-  const crossings = gaps.map(({ axis, a: on }) => (on[axis] - a[axis]) / (b[axis] - a[axis]));
+export function gapCrossing({ a, b }: Segment, gaps: readonly Segment[]): number | undefined {
+  const crossings = gaps.flatMap(({ a: p, b: q }) => {
+    const determinant = (b.x - a.x) * (q.y - p.y) - (b.y - a.y) * (q.x - p.x);
+    const onGap = ((p.x - a.x) * (b.y - a.y) - (p.y - a.y) * (b.x - a.x)) / determinant;
+    return onGap >= 0 && onGap <= 1 ? ((p.x - a.x) * (q.y - p.y) - (p.y - a.y) * (q.x - p.x)) / determinant : [];
+  });
   return crossings.filter((fraction) => fraction > 0 && fraction < 1).sort()[0];
 }
 
 export const createMessagePaths = (
   boxes: ReadonlyMap<NodeId, Box>,
-  gaps: readonly Gap[],
+  gaps: readonly Segment[],
   regions: readonly Region[] = [],
 ): MessagePaths => ({
   boxes,

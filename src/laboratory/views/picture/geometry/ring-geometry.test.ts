@@ -59,7 +59,7 @@ describe('a link', () => {
       [a, card(0)],
       [b, card(90, 300)],
     ]);
-    const paths = createMessagePaths(boxes, [{ axis: 'y', a: { x: 0, y: 70 }, b: { x: 200, y: 70 } }]);
+    const paths = createMessagePaths(boxes, [{ a: { x: 0, y: 70 }, b: { x: 200, y: 70 } }]);
     expect([pointOnPath(paths, a, b, 0.5)?.y, pointOnPath(paths, b, a, 0.5)?.y]).toEqual([
       expect.closeTo(70),
       expect.closeTo(70),

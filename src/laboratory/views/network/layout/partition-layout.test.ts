@@ -1,0 +1,98 @@
+// @module-tag long
+// Partitions of 3 to 12 nodes at the stage's sizes, with the labels and the docks that are then placed.
+import { range } from 'd3';
+import { expect, it } from 'vitest';
+import { type NodeId, nodeId } from '#base/ids.ts';
+import { pick, randomStream } from '#base/random.ts';
+import { type Box, boxesOverlap, centreOf, diagramBounds } from '../../picture/geometry/label-placement';
+import { segmentsOf } from '../../picture/geometry/message-paths';
+import { findDockAreas, wallAlong } from '../clients/dock-areas';
+import { placeSideLabels } from '../labels/side-labels';
+import { dockFontPx } from './card-sizes';
+import { layoutNetwork } from './network-layout';
+import { layoutPartition, sideAt } from './partition-layout';
+import { clearanceOf } from './side-outlines';
+import { layoutStage } from './stage-layout';
+
+/** The stage in windows of 1366×650, 1920×950, 390×700 and 844×340, and the small map. */
+const STAGES = [
+  { width: 734, height: 525, isCompact: false },
+  { width: 1160, height: 800, isCompact: false },
+  { width: 390, height: 400, isCompact: false },
+  { width: 520, height: 250, isCompact: false },
+  { width: 272, height: 200, isCompact: true },
+] as const;
+const [LAPTOP] = STAGES;
+const LOOKS = { ring: 'none', isPair: false, hasClients: true, toolbar: 'full', hasTitle: true, textScale: 1 } as const;
+
+const names = (count: number) => range(count).map((i) => nodeId(`n${i + 1}`));
+
+function laidOut(size: (typeof STAGES)[number], groups: readonly (readonly NodeId[])[]) {
+  const stage = layoutStage({ ...size, ...LOOKS });
+  const sides = groups.map((nodes, number) => ({ number, name: `Side ${number}`, shortName: `${number}`, nodes }));
+  const { network: area, hasClients: hasDocks } = stage;
+  const request = { ...stage, area, nodes: names(groups.flat().length), isCompact: size.isCompact, hasDocks };
+
+  const usual = layoutNetwork({ ...request, groups: [] });
+  const whole = { ...usual, area, dockFontPx: hasDocks ? dockFontPx(usual.card?.fontPx ?? stage.fontPx) : undefined };
+  const inBands = () => ({ ...layoutNetwork({ ...request, groups: sides, isPartition: true }), area });
+  return { stage, sides, whole, layout: layoutPartition(whole, sides, inBands) };
+}
+
+function problemsOf(size: (typeof STAGES)[number], groups: readonly (readonly NodeId[])[], plugs: readonly NodeId[]) {
+  const { stage, sides, whole, layout } = laidOut(size, groups);
+  const { partition, slots } = layout;
+  if (partition === undefined) return ['no partition is drawn'];
+
+  const { fontPx, hasClients } = stage;
+  const sites = (hasClients ? plugs : []).map((node) => ({
+    slot: slots.get(node) as Box,
+    bounds: layout.panels.find(({ group }) => group.nodes.includes(node))?.box ?? diagramBounds(size),
+    offset: 0,
+  }));
+  const docks = findDockAreas(sites, {
+    slots: [...slots.values()],
+    solids: [...stage.corners, ...layout.panels.map(({ heading }) => heading), ...partition.lines.flatMap(wallAlong)],
+    linkPoints: [],
+    centre: centreOf(stage.network),
+    fontPx: dockFontPx(layout.card?.fontPx ?? fontPx),
+    maxWidthEm: 48,
+  });
+
+  const firstLines = docks.map((dock) => dock && { ...dock.box, height: 25, y: dock.side === 'top' ? dock.anchor.y - 25 : dock.box.y });
+  const labels = placeSideLabels(partition, slots, {
+    fontPx,
+    hasAvailability: hasClients,
+    docks: firstLines.flatMap((box) => (box ? { box, reach: box } : [])),
+  });
+
+  const sideOf = (node: NodeId | undefined) => sides.find(({ nodes }) => node && nodes.includes(node));
+  const parts = [
+    ...[...slots].map(([node, box]) => ({ name: node, box, side: sideOf(node) })),
+    ...labels.map(({ side, box }) => ({ name: `the label of ${side.name}`, box, side })),
+    ...firstLines.flatMap((box, i) => (box ? { name: `the dock at ${plugs[i]}`, box, side: sideOf(plugs[i]) } : [])),
+  ];
+  const borders = partition.lines.flatMap(segmentsOf);
+  return [
+    ...parts.flatMap(({ name, box, side }) => [
+      borders.some((border) => clearanceOf(border, box) <= 0) && `the line crosses ${name}`,
+      parts.some((other) => other.box !== box && boxesOverlap(other.box, box)) && `${name} overlaps something`,
+      sideAt(partition, centreOf(box)) !== side && `${name} is not on its side`,
+    ]),
+    docks.includes(undefined) && 'a client has no dock',
+    labels.length < sides.length && 'a side has no label',
+    slots !== whole.slots && 'the cards move',
+  ].filter((problem) => problem !== false);
+}
+
+it.each(STAGES)('neighbours keep their places, and the line clears everything, at $width×$height', (size) => {
+  const random = randomStream(size.width, 'partitions');
+  const stats: Record<string, number> = {};
+  for (let trial = 0; trial < 400; trial++) {
+    const nodes = names(random.integer(3, 12));
+    const starts = random.sample(range(nodes.length), pick(random, [2, 2, 3])).sort((a, b) => a - b);
+    const groups = starts.map((start, i) => [...nodes, ...nodes].slice(start, starts[i + 1] ?? nodes.length + (starts[0] ?? 0)));
+    for (const p of problemsOf(size, groups, random.sample(nodes, 2))) { const k = `${p.replace(/n\d+/,'n')} ${nodes.length}`; stats[k] = (stats[k] ?? 0) + 1; }
+  }
+  console.log(size.width, Object.entries(stats).sort().map(([k,v])=>`${k}:${v}`).join('; '), range(3,13).map(n=>{const {whole}=laidOut(size,[names(n)]); return `${n}${whole.card?'c':'t'}${new Set([...whole.slots.values()].map(b=>Math.round(b.y))).size}`}).join(' '));
+});

@@ -1,0 +1,67 @@
+// Paints a partition, in the Overview, its small map and Gossip: each side's tint and label, and the line between them.
+import { memo } from 'react';
+import { centreOf } from '../../picture/geometry/label-placement';
+import type { Point } from '../../picture/geometry/ring-geometry';
+import { LINE_EM, type SideLabel } from '../labels/side-labels';
+import { type PartitionShape, REGION_MARGIN_PX } from '../layout/partition-layout';
+import { sideColours } from '../scene/partition-sides';
+
+const pathOf = (points: readonly Point[]) =>
+  `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+
+export const PartitionRegions = memo(function PartitionRegions({ partition }: { readonly partition: PartitionShape }) {
+  const line = partition.lines.map(pathOf).join('');
+  return (
+    <g pointerEvents="none" strokeLinejoin="round">
+      {partition.regions.map(({ side, outline }) => (
+        <path
+          key={side.number}
+          data-region={side.name}
+          d={`${pathOf(outline)}Z`}
+          fill={sideColours(side).tint}
+          stroke={sideColours(side).tint}
+          strokeWidth={2 * REGION_MARGIN_PX}
+          className="forced-colors:fill-stage forced-colors:stroke-stage"
+        />
+      ))}
+      <path d={line} fill="none" stroke="var(--stage)" strokeWidth={2 * REGION_MARGIN_PX + 1} strokeLinecap="round" />
+      <path
+        data-gap=""
+        d={line}
+        fill="none"
+        stroke="var(--bad)"
+        strokeWidth="3"
+        strokeLinecap="butt"
+        strokeDasharray="9 6"
+      />
+    </g>
+  );
+});
+
+export function SideLabels({ labels }: { readonly labels: readonly SideLabel[] }) {
+  return labels.map(({ side, name, availability, isUnavailable, box, fontPx, lines, isCentred }) => {
+    const middle = centreOf(box);
+    const x = isCentred ? middle.x : box.x;
+    const step = lines > 1 && name !== '' && availability !== '' ? LINE_EM * fontPx : 0;
+    return (
+      <g key={side.number} data-part="side" data-side={side.name} fontSize={fontPx} dominantBaseline="central">
+        <text
+          x={x}
+          y={middle.y - step / 2}
+          textAnchor={isCentred ? 'middle' : undefined}
+          fill={sideColours(side).ink}
+          className="forced-colors:fill-ink"
+        >
+          <tspan fontWeight="700">{name && availability ? `${name} ` : name}</tspan>
+          <tspan
+            {...(step > 0 && { x, y: middle.y + step / 2 })}
+            fontWeight={isUnavailable ? 600 : 500}
+            fill={isUnavailable ? 'var(--bad)' : undefined}
+          >
+            {availability}
+          </tspan>
+        </text>
+      </g>
+    );
+  });
+}
