@@ -169,10 +169,7 @@ const Links = memo(function Links({ layout, nodes, sides, cut, aimedAt }: LinksP
   const { partition, cards } = layout;
   const isNamed = useScreen(({ hidden }) => !hidden.includes('side-name'));
   const places = useMemo(
-    () =>
-      partition
-        ? placeSideLabels(partition, cards, { fontPx: FONT.large, hasAvailability: false })
-        : [],
+    () => (partition ? placeSideLabels(partition, cards, { fontPx: FONT.large, hasAvailability: false }) : []),
     [partition, cards],
   );
 

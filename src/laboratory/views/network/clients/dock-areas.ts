@@ -82,9 +82,20 @@ export function findDockAreas(
   sites: readonly DockSite[],
   surroundings: Surroundings,
 ): readonly (DockArea | undefined)[] {
-  const areas: (DockArea | undefined)[] = [];
+  const seedsInTurn = (order: readonly DockSite[]) => {
+    const found = new Map<DockSite, DockArea | undefined>();
+    for (const site of order) {
+      const earlier = [...found.values()].flatMap((area) => area?.box ?? []);
+      found.set(site, bestSeed(site, surroundings, earlier));
+    }
+    return sites.map((site) => found.get(site));
+  };
+  const inOrder = seedsInTurn(sites);
+  // A small side of a partition may have only one place for a dock, which a dock with more choice must leave free.
+  const isCramped = inOrder.includes(undefined) && surroundings.solids.some(({ isWall }) => isWall);
+  const retried = isCramped ? seedsInTurn(sort(sites, (site) => inOrder[sites.indexOf(site)] !== undefined)) : inOrder;
+  const areas = retried.includes(undefined) ? inOrder : retried;
   const taken = () => areas.flatMap((area) => area?.box ?? []);
-  for (const site of sites) areas.push(bestSeed(site, surroundings, taken()));
 
   const seeds = taken();
   for (const direction of ['across', 'away'] as const)

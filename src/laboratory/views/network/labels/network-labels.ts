@@ -11,8 +11,8 @@ import {
   besideBand,
   boxAround,
   centreOf,
-  isBoxInside,
   diagramBounds,
+  isBoxInside,
   labelPlacer,
 } from '../../picture/geometry/label-placement';
 import { type Segment, segmentsOf } from '../../picture/geometry/message-paths';
@@ -74,7 +74,10 @@ export function layOutLabels(context: LabelContext): NetworkLabels {
   const onRing = frame.isCompact
     ? []
     : [...keyLabels(context), ...tokenLabels(context), ...rangeLabels(context), ...(context.dotLabels ?? [])];
-  const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context), ...lineLabels(context)], place);
+  const labels = placeLabels(
+    [...linkLabels(context), ...onRing, ...quorumLabels(context), ...lineLabels(context)],
+    place,
+  );
   return { headings, sideLabels, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
 }
 
@@ -148,7 +151,9 @@ function lineLabels({ frame, network: { partition }, setting }: LabelContext): L
   const middle = centreOf(partition.area);
   const spots = partition.lines
     .flatMap(segmentsOf)
-    .flatMap(({ a, b }) => range(0, 1, LINE_LABEL_STEP_PX / (distance(a, b) || 1)).map((share) => interpolatePoint(a, b, share)))
+    .flatMap(({ a, b }) =>
+      range(0, 1, LINE_LABEL_STEP_PX / (distance(a, b) || 1)).map((share) => interpolatePoint(a, b, share)),
+    )
     .sort((a, b) => distance(b, middle) - distance(a, middle));
   const onLine: Label['zones'][number] = ({ width, height }) =>
     spots.map((at) => boxAround(at, width, height)).filter((box) => isBoxInside(box, partition.area));

@@ -81,7 +81,9 @@ function bestPlace(region: SideRegion, partition: PartitionShape, slots: Network
   const cards = [...slots.values()];
   const own = side.nodes.flatMap((node) => slots.get(node) ?? []);
   const { docks = [] } = style;
-  const solids = [...cards, ...docks.map(({ box }) => box)].map((card) => insetBox(card, -MARGIN_PX.card, -MARGIN_PX.card));
+  const solids = [...cards, ...docks.map(({ box }) => box)].map((card) =>
+    insetBox(card, -MARGIN_PX.card, -MARGIN_PX.card),
+  );
   const borders = partition.lines.flatMap(segmentsOf);
   const links = linksAmong(own);
   const bounds = boundsOf(outline);

@@ -59,14 +59,23 @@ function dockRoomsOf({ slots, area, dockFontPx }: LayoutInArea): DockRooms {
   if (dockFontPx === undefined) return [];
 
   const cards = [...slots.values()];
-  const [width, height, plug] = [DOCK_EM.leastWidth * dockFontPx, DOCK_EM.height * dockFontPx, DOCK_EM.plug * dockFontPx];
+  const [width, height, plug] = [
+    DOCK_EM.leastWidth * dockFontPx,
+    DOCK_EM.height * dockFontPx,
+    DOCK_EM.plug * dockFontPx,
+  ];
   const isFree = (room: Box) => isBoxInside(room, area) && !cards.some((card) => boxesOverlap(card, room));
 
   return cards.map((card) => {
     const x = card.x + (card.width - width) / 2;
     const rooms = [
       ...[card.y - height - plug, card.y + card.height].map((y) => ({ x, y, width, height: height + plug })),
-      ...[card.x - width - plug, card.x + card.width].map((left) => ({ ...card, x: left, width: width + plug, height })),
+      ...[card.x - width - plug, card.x + card.width].map((left) => ({
+        ...card,
+        x: left,
+        width: width + plug,
+        height,
+      })),
     ];
     return rooms.map((room) => insetBox(room, 1, 1)).filter(isFree);
   });

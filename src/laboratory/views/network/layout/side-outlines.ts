@@ -28,7 +28,11 @@ const HUB_SHARES = [0, 0.35, 0.7, 1];
 export type DockRooms = readonly (readonly Box[])[];
 
 /** `sides` has each side's cards. Returns undefined unless those are neighbours with room for a line around them. */
-export function outlineSides(sides: readonly (readonly Box[])[], area: Box, rooms: DockRooms): SideOutlines | undefined {
+export function outlineSides(
+  sides: readonly (readonly Box[])[],
+  area: Box,
+  rooms: DockRooms,
+): SideOutlines | undefined {
   const [one = [], other = []] = sides;
   const straight = (kept: DockRooms) => (sides.length === 2 ? straightCut(one, other, area, kept) : undefined);
   const found = straight(rooms) ?? spokes(sides, area, rooms) ?? straight([]);
@@ -93,7 +97,12 @@ function sector(area: Box, from: Line, to: Line): Line {
 }
 
 /** The line with the widest margin. A level or upright one is preferred. */
-function straightCut(one: readonly Box[], other: readonly Box[], area: Box, rooms: DockRooms): SideOutlines | undefined {
+function straightCut(
+  one: readonly Box[],
+  other: readonly Box[],
+  area: Box,
+  rooms: DockRooms,
+): SideOutlines | undefined {
   const [from, to] = [meanOf(one.map(centreOf)), meanOf(other.map(centreOf))];
   let best: { readonly hub: Point; readonly start: Point; readonly end: Point; readonly score: number } | undefined;
 
