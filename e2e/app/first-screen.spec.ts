@@ -116,7 +116,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText('1 hint');
-  await networkNode(page, 'n2').dblclick({ force: true });
+  await page.getByRole('button', { name: 'Crash n2' }).dblclick();
   await expect(liveNodes(page)).toHaveCount(4);
 
   await views.getByRole('radio', { name: 'Gossip' }).click();

@@ -63,7 +63,7 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   await expect(slots).toHaveText(['n1✓', 'n4✓', 'n2✓']);
 });
 
-test('a partition opens a gap that closes again, and cards show what differs and open the whole value', async ({
+test('a partition moves no card, and cards show what differs and open the whole value', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -80,11 +80,8 @@ test('a partition opens a gap that closes again, and cards show what differs and
     /^D2 (name: Alice, )?qty: 3, /,
     /^D2 (name: Alice, )?qty: 3, /,
   ]);
-  const [upper, lower] = await Promise.all(
-    ['A', 'B'].map((side) => page.locator(`[data-region="Side ${side}"]`).boundingBox()),
-  );
-  expect((upper?.y ?? 0) + (upper?.height ?? 0)).toBeLessThan(lower?.y ?? 0);
-  expect((await middleOf(networkNode(page, 'n3'))).y).toBeGreaterThan(lower?.y ?? Number.NaN);
+  await expect(page.locator('[data-region]')).toHaveCount(2);
+  expect((await middleOf(networkNode(page, 'n4'))).x).toBeCloseTo(before.x);
 
   const colourOf = (part: Locator) => part.evaluate((element) => getComputedStyle(element).color);
   const [two, three] = await Promise.all(['n1', 'n4'].map((node) => colourOf(page.locator(`[data-replica=${node}]`))));
@@ -96,7 +93,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'heal 6 links' }).click();
-  await expect.poll(async () => (await middleOf(networkNode(page, 'n4'))).x).toBeCloseTo(before.x, -1);
+  await expect(page.locator('[data-region]')).toHaveCount(0);
   await showTab(page, 'Versions');
   expect(await colourOf(page.locator('[data-version] [data-part=label]', { hasText: 'D2' }))).toBe(three);
 });

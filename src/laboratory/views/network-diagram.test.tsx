@@ -20,7 +20,6 @@ import { mountLaboratory } from '../testing/mount-page';
 import { labWithSuspectedNode } from '../testing/suspected-node';
 import { MovableTokenContext } from './network/scene/movable-token';
 import { NetworkDiagram } from './network-diagram';
-import { boxesOverlap } from './picture/geometry/label-placement';
 import { OnStage } from './why/why-button';
 
 const KEY = 'seat:14C';
@@ -174,16 +173,13 @@ it('offers cutting from the first write until the first fault', async () => {
 });
 
 describe('after the seat steps', () => {
-  it('docks, cards and sides say who wrote what, and Heal is on the line', async () => {
+  it('docks, cards and sides say who wrote what', async () => {
     await show(await labAfter(SEATS));
     expect(textOf('[data-ring-client=laptop]')).toBe('laptop put D2 W=2 n1✓ n2✓');
     expect(textOf('[data-replica=n1]')).toMatch(/^D2 (status: sold, )?holder: ben, price: 95/);
     expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 .*holder: ana, price: 80.*until n1 is reachable/);
     expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
     expect(all('button[data-controls], [data-controls] button').length).toBeLessThanOrEqual(9);
-
-    const heal = button('heal 6 links').element().getBoundingClientRect();
-    expect(all('[data-region]').map((side) => boxesOverlap(side.getBoundingClientRect(), heal))).toEqual([true, true]);
   });
 
   it.each(['n1 n1', 'n4 n2', 'n3 n3', 'n4 n4', 'n5 n5'])(

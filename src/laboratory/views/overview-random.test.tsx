@@ -1,7 +1,7 @@
 // @module-tag long
 // Plays seeded random runs on the mounted laboratory. After each step, the whole Overview must be about one key, and
 // agree with the nodes' disks, with the faults that the test injected, and with the responses that it got. No request
-// may move a node, and a client moves only if it is dragged, or if its request enters elsewhere.
+// may move a node, nor may a slice, and a client moves only if it is dragged, or if its request enters elsewhere.
 
 import { expect, it, vi } from 'vitest';
 import { type Locator, locators, page, userEvent } from 'vitest/browser';
@@ -14,7 +14,9 @@ import { useView } from '../context/lab-context';
 import { LabPage } from '../page/lab-page';
 import { setKey } from '../state/selected-key';
 import { openDialog, useUiStore } from '../state/ui-store';
-import { clientProblems, isPluggedInto } from '../testing/client-checks';
+import { clientProblems, drawnSideOf, isPluggedInto, partitionProblems } from '../testing/client-checks';
+import { dragInNetwork } from '../testing/network-pointer';
+import { centreOf } from './picture/geometry/label-placement';
 import { createLab, mount, textProblems } from '../testing/mount';
 
 const KEYS = ['cart', 'seat', 'lamp'];
@@ -23,11 +25,13 @@ const KEY_OR_VALUE = /\b(cart|seat|lamp)(?=\d*\b)|\buser\d+\b/g;
 const CLIENTS = ['phone', 'laptop'];
 const FIGURES = ['gossip', 'versions', 'ring', 'merkle', undefined] as const;
 const ACTIONS =
-  'put put put put put get get partition partition cut heal power power wait wait type type escape rewind drag drag click'.split(
+  'put put put put put get get partition slice slice cross cross cut heal power power wait wait type type escape rewind drag drag click'.split(
     ' ',
   );
 const STILL_ACTIONS = ['type', 'escape', 'rewind', 'drag', 'click'];
 const STEPS = 30;
+/** A larger cluster has no links to slice. */
+const MAX_LINKED_NODES = 12;
 const LAPTOP = [1366, 650] as const;
 const WINDOWS = [LAPTOP, [1920, 950], [390, 700], [844, 340]] as const;
 const TRAFFIC_STEP = 22;
@@ -44,14 +48,6 @@ const all = (selector: string, within: ParentNode = document) => [...within.quer
 const finding = (name: string) => all(`[data-mechanism=${name}] [data-finding]`)[0]?.textContent ?? '';
 const namesIn = (text: string) => text.match(/\bn\d+\b/g) ?? [];
 const sorted = (items: Iterable<string>) => [...new Set(items)].sort().join();
-
-function sideAt(element: Element | undefined) {
-  const { x = 0, y = 0, width = 0, height = 0 } = element?.getBoundingClientRect() ?? {};
-  return all('[data-ring] [data-region]').find((side) => {
-    const { left, right, top, bottom } = side.getBoundingClientRect();
-    return left < x + width / 2 && x + width / 2 < right && top < y + height / 2 && y + height / 2 < bottom;
-  })?.dataset.region;
-}
 
 interface Known {
   /** Directed links, such as `n1>n2`. */
@@ -150,10 +146,20 @@ async function problemsOf(lab: ObservableLab, { cut, down, last, hasHadTraffic, 
     same(`link ${dataset.link}`, dataset.cut, real);
   }
 
+  // The drawn sides are the real ones: two running nodes share one if, and only if, messages can pass between them.
+  const cards = all('[data-ring] [data-node]').filter(({ dataset }) => !down.has(dataset.node ?? ''));
+  const running = cards.map(({ dataset }) => dataset.node ?? '');
+  for (const card of cards) {
+    const reached = new Set([card.dataset.node ?? '']);
+    for (const a of reached) for (const b of running) if (!cut.has(`${a}>${b}`) || !cut.has(`${b}>${a}`)) reached.add(b);
+    const beside = running.filter((_, i) => drawnSideOf(cards[i]) === drawnSideOf(card));
+    same(`the side of ${card.dataset.node}`, sorted(beside), sorted(reached));
+  }
+
   // 3. Each client is plugged into its node, the latest shows its request, and nothing collides.
   if (last?.key === key) same('entry node', all(`[data-ring-client=${last.client}]`)[0]?.dataset.via, last.via);
   for (const [client, node] of plugs) same(`${client} is plugged into ${node}`, isPluggedInto(client, node), true);
-  problems.push(...clientProblems(), ...textProblems(all('[data-ring]')[0]));
+  problems.push(...partitionProblems(), ...clientProblems(), ...textProblems(all('[data-ring]')[0]));
 
   // 4. The rows agree with the ring and the disks.
   const home = homeOf(key);
@@ -203,7 +209,7 @@ function placesNow() {
     reasons: JSON.stringify([
       boxes('[data-ring], [data-region]'),
       all('[data-mode]')[0]?.dataset.mode,
-      all('[data-node]').map(sideAt),
+      all('[data-node]').map(drawnSideOf),
     ]),
     nodes: boxes('[data-node]').map(({ x, y }) => `${x} ${y}`),
     clients: new Map(
@@ -223,6 +229,28 @@ function movesSince(before: ReturnType<typeof placesNow>): string[] {
 
   const moved = [...clients].filter(([name, at]) => at !== before.clients.get(name));
   return [...moved.map(([name]) => `${name} moved`), ...(`${nodes}` === `${before.nodes}` ? [] : ['a node moved'])];
+}
+
+const centreOfCard = (node: string) => centreOf(all(`[data-ring] [data-node=${node}]`)[0]?.getBoundingClientRect() ?? new DOMRect());
+
+function setCuts({ cut }: Known, side: readonly string[], others: readonly string[], isCut: boolean): void {
+  const links = side.flatMap((a) => others.flatMap((b) => [`${a}>${b}`, `${b}>${a}`]));
+  for (const link of links) cut[isCut ? 'add' : 'delete'](link);
+}
+
+/** Drags across the whole picture through the widest gap between two rows of cards. Returns the nodes above it. */
+async function slice(nodes: readonly string[]): Promise<readonly string[]> {
+  const boxes = all('[data-ring] [data-node]').map((card) => card.getBoundingClientRect());
+  const gaps = boxes.flatMap(({ bottom }) => {
+    const next = Math.min(...boxes.filter((box) => box.bottom > bottom + 1).map(({ top }) => top));
+    return Number.isFinite(next) ? { y: (bottom + next) / 2, height: next - bottom } : [];
+  });
+  const { y } = gaps.reduce((a, b) => (b.height > a.height ? b : a));
+  const { left, right } = all('[data-ring]')[0]?.getBoundingClientRect() ?? new DOMRect();
+  const above = nodes.filter((node) => centreOfCard(node).y < y);
+
+  await dragInNetwork({ x: left + 1, y }, { x: right - 1, y });
+  return above;
 }
 
 async function frames(count: number) {
@@ -281,11 +309,18 @@ async function playRandomRun(
     const hasRequest = action === 'put' || action === 'get';
     const drags = action === 'drag' || (hasRequest && known.down.has(plugs.get(client) ?? ''));
     // On a phone, an open figure covers the network.
-    if (drags || action === 'click') useUiStore.setState({ keptFigure: undefined });
+    if (drags || ['click', 'slice', 'cross', 'heal'].includes(action)) useUiStore.setState({ keptFigure: undefined });
     if (drags) {
       const node = pick(running);
       await userEvent.dragAndDrop(grip, page.getByNode(node));
       plugs.set(client, node);
+    }
+    const canSlice = action === 'slice' && nodes.length <= MAX_LINKED_NODES;
+    if (canSlice) {
+      await lab.heal();
+      await lab.runFor(1);
+      known.cut.clear();
+      await expect.poll(() => all('[data-region], [data-link]:not([data-cut=no])')).toEqual([]);
     }
     await frames(3); // the picture needs them to measure a new size, and to draw in it
     const before = placesNow();
@@ -298,7 +333,7 @@ async function playRandomRun(
       const isShown = all('[data-about]')[0]?.dataset.about === key;
 
       // 6. A side that says it can or cannot serve a request is right.
-      const side = sideAt(all(`[data-node=${via}]`)[0]);
+      const side = drawnSideOf(all(`[data-node=${via}]`)[0]);
       const claim = all('[data-ring] text').find(
         ({ textContent }) => side && textContent.startsWith(side),
       )?.textContent;
@@ -312,12 +347,27 @@ async function playRandomRun(
       await lab.heal();
       await lab.partition([side]);
       known.cut.clear();
-      for (const x of side) for (const y of nodes) if (!side.includes(y)) known.cut.add(`${x}>${y}`).add(`${y}>${x}`);
+      setCuts(known, side, nodes.filter((node) => !side.includes(node)), true);
+    } else if (canSlice) {
+      const above = await slice(nodes);
+      setCuts(known, above, nodes.filter((node) => !above.includes(node)), true);
+      await expect.poll(() => lab.view('links').cut.size, { message: `seed ${seed}: ${log}` }).toBe(known.cut.size);
+    } else if (action === 'cross') {
+      const sideOf = (node: string) => drawnSideOf(all(`[data-ring] [data-node=${node}]`)[0]);
+      const joined = nodes.filter((node) => sideOf(node) === sideOf(b));
+      if (!joined.includes(a)) {
+        const commands = lab.commandLog().length;
+        await dragInNetwork(centreOfCard(a), centreOfCard(b));
+        await expect.poll(() => lab.commandLog().length, { message: `seed ${seed}: ${log}` }).toBeGreaterThan(commands);
+        setCuts(known, [a], nodes.filter((node) => node !== a), true);
+        setCuts(known, [a], joined, false);
+      }
     } else if (action === 'cut') {
       await lab.cut(a, b, { oneWay: true });
       known.cut.add(`${a}>${b}`);
     } else if (action === 'heal') {
-      await lab.heal();
+      if (known.cut.size > 0) await page.getByRole('button', { name: /^heal / }).dblClick();
+      await expect.poll(() => lab.view('links').cut.size).toBe(0);
       known.cut.clear();
     } else if (action === 'power') {
       const [stopped] = known.down;
@@ -350,6 +400,7 @@ async function playRandomRun(
     // The first request ends the welcome, which makes the picture larger.
     if (step >= opening.length && (hasRequest || action === 'wait' || STILL_ACTIONS.includes(action)))
       await expect.poll(() => movesSince(before), { message: `seed ${seed}: ${log}`, interval: 30 }).toEqual([]);
+    if (canSlice) expect(placesNow().nodes, `seed ${seed}: ${log}`).toEqual(before.nodes);
     expect(subjectProblems(), `seed ${seed}: ${log}`).toEqual([]);
   }
   if (config?.nodes === undefined && window === LAPTOP)

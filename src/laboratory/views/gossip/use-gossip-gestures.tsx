@@ -9,7 +9,7 @@ import { NetworkTooltip } from '../network/controls/network-tooltip';
 import { NodeContextMenu } from '../network/controls/node-context-menu';
 import { linkAt, type Target } from '../network/controls/pointer-targets';
 import { useNetworkGestures } from '../network/controls/use-network-gestures';
-import { sideAt } from '../network/layout/partition-layout';
+import { sideAt } from '../network/scene/partition-sides';
 import { LinkContextMenu } from '../network/links/link-context-menu';
 import { DraggedCard, GestureStroke } from '../network/network-overlays';
 import { cutDirection, type ShownLink } from '../network/scene/link-lines';

@@ -18,7 +18,7 @@ import { type Target, targetAt } from './controls/pointer-targets';
 import { useNetworkGestures } from './controls/use-network-gestures';
 import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/network-mode';
-import { sideAt } from './layout/partition-layout';
+import { sideAt } from './scene/partition-sides';
 import { NetworkDrawing } from './network-drawing';
 
 const EnlargedRing = prefetchedComponent(async () => (await import('../ring/enlarged-ring')).EnlargedRing);

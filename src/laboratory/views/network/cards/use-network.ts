@@ -13,7 +13,8 @@ import { useStableValue } from '../../picture/use-stable-value';
 import { dockFontPx } from '../layout/card-sizes';
 import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
 import { layoutNetwork, type Panel } from '../layout/network-layout';
-import { layoutPartition, type PartitionedLayout, type PartitionShape } from '../layout/partition-layout';
+import type { layoutPartition, PartitionedLayout, PartitionShape } from '../layout/partition-layout';
+import { usePartitionLayout } from '../layout/use-partition-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
@@ -74,7 +75,8 @@ export function useNetwork(
   const involved = involvedNodes(frame, scene, view, selected);
   const placed = useStableValue(frame.mode === 'heat' ? involved.slice(0, MAX_HEAT_CARDS) : frame.hosts);
   const hasCuts = view.links.cut.size > 0;
-  const layout = useMemo(() => layoutOf(frame, placed, hasCuts), [frame, placed, hasCuts]);
+  const divide = usePartitionLayout(frame.sides.length > 0);
+  const layout = useMemo(() => layoutOf(frame, placed, hasCuts, divide), [frame, placed, hasCuts, divide]);
   const hub = layout.hub?.node;
   const nodes = nodeContents(
     { view, config, frame, scene, hidden, isGuided, hasFigure, before, hasColumn: hub !== undefined },
@@ -141,7 +143,7 @@ function involvedNodes(frame: NetworkFrame, scene: NetworkScene, view: ClusterVi
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean): PartitionedLayout {
+function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean, divide: typeof layoutPartition | undefined): PartitionedLayout {
   const { fixed, stage, hosts, isCompact, join } = frame;
   const area = stage.network;
   if (fixed !== undefined) return { ...fixed, area };
@@ -165,7 +167,7 @@ function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolea
   const whole = layoutNetwork({ ...request, groups, hasDocks: hasDocks && !stage.isBelowRing });
   const inBands = () => ({ ...layoutNetwork({ ...request, groups: sides, isPartition: true, hasDocks }), area });
   const dockPx = hasDocks ? dockFontPx(whole.card?.fontPx ?? stage.fontPx) : undefined;
-  return layoutPartition({ ...whole, area, dockFontPx: dockPx }, sides, inBands);
+  return divide?.({ ...whole, area, dockFontPx: dockPx }, sides, inBands) ?? { ...whole, area };
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: NetworkFrame) {

@@ -11,12 +11,12 @@ import {
   isBoxInside,
 } from '../../picture/geometry/label-placement';
 import { isInsidePolygon } from '../../picture/geometry/link-hits';
-import { linkSegment, type Segment, segmentsOf } from '../../picture/geometry/message-paths';
+import { segmentsOf } from '../../picture/geometry/message-paths';
 import type { Point } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX, textEm } from '../../picture/geometry/text-fit';
 import type { NetworkLayout } from '../layout/network-layout';
 import type { PartitionShape, SideRegion } from '../layout/partition-layout';
-import { clearanceOf } from '../layout/side-outlines';
+import { clearanceOf, linksAmong } from '../layout/side-outlines';
 import type { Side } from '../scene/partition-sides';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 
@@ -32,7 +32,8 @@ export interface SidePlace {
 export interface SideLabel extends SidePlace {
   /** Either can be empty. */
   readonly name: string;
-  readonly availability: string;
+  /** Its lines. */
+  readonly availability: readonly string[];
   /** Whether the side cannot serve reads or writes. */
   readonly isUnavailable: boolean;
 }
@@ -50,6 +51,7 @@ export const LINE_EM = 1.3;
 const FORMS = [
   { width: 10.6, lines: 2, cost: 0 },
   { width: 14.4, lines: 1, cost: 0 },
+  { width: 5.8, lines: 3, cost: 120 },
   { width: 7.4, lines: 2, cost: 330 },
   { width: 3.6, lines: 1, cost: 700 },
   { width: 1.2, lines: 1, cost: 1100 },
@@ -116,9 +118,6 @@ function bestPlace(region: SideRegion, partition: PartitionShape, slots: Network
   return best;
 }
 
-const linksAmong = (cards: readonly Box[]): readonly Segment[] =>
-  cards.flatMap((card, i) => cards.slice(i + 1).flatMap((other) => linkSegment(card, other) ?? []));
-
 function boundsOf(points: readonly Point[]): Box {
   const [left = 0, right = 0] = extent(points, ({ x }) => x);
   const [top = 0, bottom = 0] = extent(points, ({ y }) => y);
@@ -141,27 +140,28 @@ const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
 /** A text may shrink to this share of its font before a shorter one replaces it. */
 const LEAST_FONT_SHARE = 0.72;
 
-function availabilityTexts(summary: SideSummary): readonly [words: string, marks: string] {
+/** Returns a text in words and one in marks, each in two halves. */
+function availabilityTexts(summary: SideSummary): readonly (readonly string[])[] {
   const { read, write, quorum } = summary;
-  const marks = `read ${AVAILABILITY_MARKS[read]} write ${AVAILABILITY_MARKS[write]}`;
-  if (quorum === undefined && read === write && read === 'yes') return ['can read and write', marks];
-  if (quorum === undefined && read === write && read === 'no') return ['cannot read or write', marks];
-  return [`${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}`, marks];
+  const marks = [`read ${AVAILABILITY_MARKS[read]}`, `write ${AVAILABILITY_MARKS[write]}`];
+  if (quorum === undefined && read === write && read === 'yes') return [['can read', 'and write'], marks];
+  if (quorum === undefined && read === write && read === 'no') return [['cannot read', 'or write'], marks];
+  return [[`${availabilityLabel('read', summary)},`, availabilityLabel('write', summary)], marks];
 }
 
 /** Returns the fullest label that fits its place. A side's name goes before what the side can do. */
 export function fillSideLabel(place: SidePlace, summary: SideSummary | undefined, isNamed: boolean): SideLabel | [] {
   const { side, box, lines } = place;
   const [name, letter] = isNamed ? [side.name, side.shortName] : ['', ''];
-  const texts = summary === undefined ? [] : availabilityTexts(summary);
+  const texts = summary === undefined ? [] : availabilityTexts(summary).map((halves) => (lines > 2 ? halves : [halves.join(' ')]));
   const forms = [
     ...texts.flatMap((availability) => [name, ''].map((each) => ({ name: each, availability }))),
-    ...(isNamed ? [name, letter] : []).map((each) => ({ name: each, availability: '' })),
+    ...(isNamed ? [name, letter] : []).map((each) => ({ name: each, availability: [] })),
   ];
 
   const fitting = forms
     .map((form) => {
-      const parts = lines > 1 ? [form.name, form.availability] : [`${form.name} ${form.availability}`.trim()];
+      const parts = lines > 1 ? [form.name, ...form.availability] : [`${form.name} ${form.availability}`.trim()];
       return { ...form, fontPx: Math.min(place.fontPx, box.width / Math.max(...parts.map(textEm))) };
     })
     .find(({ fontPx }) => fontPx >= Math.max(LABEL_FONT_PX, LEAST_FONT_SHARE * place.fontPx) - 0.01);

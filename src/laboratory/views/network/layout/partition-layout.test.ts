@@ -10,7 +10,8 @@ import { findDockAreas, wallAlong } from '../clients/dock-areas';
 import { placeSideLabels } from '../labels/side-labels';
 import { DOCK_EM, dockFontPx } from './card-sizes';
 import { layoutNetwork, MAX_NODES_WITH_EQUAL_CARDS } from './network-layout';
-import { layoutPartition, sideAt } from './partition-layout';
+import { layoutPartition } from './partition-layout';
+import { sideAt } from '../scene/partition-sides';
 import { clearanceOf } from './side-outlines';
 import { layoutStage } from './stage-layout';
 

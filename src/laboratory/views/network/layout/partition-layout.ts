@@ -1,16 +1,13 @@
 // Lays out a partitioned network, for the Overview, its small map and Gossip. If each side's nodes are neighbours, the
 // cards stay where they are and the line runs between them. Otherwise each side gets a band.
 import { type Box, boxesOverlap, insetBox, isBoxInside } from '../../picture/geometry/label-placement';
-import { isInsidePolygon } from '../../picture/geometry/link-hits';
 import { MAX_NODES_WITH_LINKS, type Point } from '../../picture/geometry/ring-geometry';
-import type { Side } from '../scene/partition-sides';
+import type { OutlinedSide, Side } from '../scene/partition-sides';
 import { DOCK_EM } from './card-sizes';
 import type { NetworkLayout } from './network-layout';
 import { cornersOf, type DockRooms, outlineSides } from './side-outlines';
 
-export interface SideRegion {
-  readonly side: Side;
-  readonly outline: readonly Point[];
+export interface SideRegion extends OutlinedSide {
   /** The strip that a band keeps free for its label. */
   readonly heading?: Box | undefined;
 }
@@ -100,7 +97,3 @@ function withBands(layout: LayoutInArea, sides: readonly Side[]): PartitionedLay
   const lines = borders.map((at) => cornersOf(strip(at, at)).filter((_, corner) => corner % 2 === 0));
   return { ...layout, partition: { area, regions, lines } };
 }
-
-/** Returns the side whose region contains a point, if any does. */
-export const sideAt = (partition: PartitionShape | undefined, at: Point): Side | undefined =>
-  partition?.regions.find(({ outline }) => isInsidePolygon(at, outline))?.side;

@@ -1,8 +1,8 @@
 // Divides an area between the sides of a partition without moving a card: by one straight line if that clears the cards,
 // and otherwise by spokes, which run from a hub through the gaps between neighbours on different sides.
-import { type Box, centreOf, distanceToBox } from '../../picture/geometry/label-placement';
+import { type Box, centreOf, distanceToBox, insetBox } from '../../picture/geometry/label-placement';
 import { isInsidePolygon } from '../../picture/geometry/link-hits';
-import { type Segment, segmentsOf } from '../../picture/geometry/message-paths';
+import { gapCrossing, linkSegment, type Segment, segmentsOf } from '../../picture/geometry/message-paths';
 import { distance, interpolatePoint, type Point, TURN } from '../../picture/geometry/ring-geometry';
 
 type Line = readonly Point[];
@@ -15,14 +15,21 @@ export interface SideOutlines {
 
 /** In px. A line that is further from the cards than `enough` gains nothing more. */
 const CLEARANCE = { least: 1.5, straight: 5, enough: 14, fromDock: 6 };
-/** In px of clearance: for a level or upright line, a right angle, 1 px of length, and a card without room for a dock. */
-const SCORES = { level: 30, bend: -7, length: -0.02, noDock: -100 };
+/**
+ * In px of clearance: for a level or upright line, a right angle, 1 px of length, a crossed link within a side, and a card
+ * without room for a dock.
+ */
+const SCORES = { level: 30, bend: -7, length: -0.02, link: -14, noDock: -100 };
 const STRAIGHT_DIRECTIONS = 180;
 const SPOKE_DIRECTIONS = 16;
 /** How far before its gap a spoke may bend, as shares of a card's width and of its height. */
 const BENDS = [0, 0.35, 0.7];
 /** The hubs to try, on the way from the middle of the gaps to the middle of the cards. */
 const HUB_SHARES = [0, 0.35, 0.7, 1];
+/** A hub may also stand this far from the inner corner of a card that is alone on its side. */
+const HUB_CORNER_PX = 7;
+/** More cards have so many links that they are drawn faintly. */
+const MAX_CARDS_WITH_BOLD_LINKS = 6;
 
 /** For each card, the boxes beside it in which a client could dock. A line tries to leave one of them whole. */
 export type DockRooms = readonly (readonly Box[])[];
@@ -72,12 +79,16 @@ export function clearanceOf({ a, b }: Segment, box: Box): number {
   );
 }
 
-/** Counts the cards that a line leaves without room for a dock. */
-function countCramped(line: Line, rooms: DockRooms): number {
+/** Returns the rooms that a line leaves whole, and the number of cards whose last room it takes. */
+function roomsAfter(line: Line, rooms: DockRooms) {
   const segments = segmentsOf(line);
-  const isCrossed = (room: Box) => segments.some((segment) => clearanceOf(segment, room) < CLEARANCE.fromDock);
-  return rooms.filter((own) => own.length > 0 && own.every(isCrossed)).length;
+  const isWhole = (room: Box) => segments.every((segment) => clearanceOf(segment, room) >= CLEARANCE.fromDock);
+  const left = rooms.map((own) => own.filter(isWhole));
+  return { left, cramped: left.filter((own, i) => own.length === 0 && rooms[i]?.length).length };
 }
+
+export const linksAmong = (cards: readonly Box[]): readonly Segment[] =>
+  cards.flatMap((card, i) => cards.slice(i + 1).flatMap((other) => linkSegment(card, other) ?? []));
 
 /** Where a ray from inside the area leaves it. */
 function exitOf(area: Box, from: Point, towards: Point): Point {
@@ -118,7 +129,7 @@ function straightCut(
     const hub = interpolatePoint(from, to, share);
     const start = exitOf(area, hub, { x: -normal.y, y: normal.x });
     const end = exitOf(area, hub, { x: normal.y, y: -normal.x });
-    if (countCramped([start, end], rooms) === 0) best = { hub, start, end, score };
+    if (roomsAfter([start, end], rooms).cramped === 0) best = { hub, start, end, score };
   }
   if (best === undefined) return undefined;
 
@@ -150,16 +161,17 @@ function spokes(sides: readonly (readonly Box[])[], area: Box, rooms: DockRooms)
   });
   if (gaps.length !== sides.length) return undefined;
 
-  // A hub in the middle of the gaps keeps the spokes off the links within each side, so others must be clearly better.
-  const first = meanOf(gaps.map(({ at }) => at));
+  const places = gaps.map(({ at }) => at);
+  const corners = sides.flatMap((own) => (own.length === 1 ? own : [])).map((box) => innerCorner(box, middle));
+  const hubs = [...HUB_SHARES.map((share) => interpolatePoint(meanOf(places), middle, share)), ...corners];
+  const links = boxes.length > MAX_CARDS_WITH_BOLD_LINKS ? [] : sides.flatMap(linksAmong);
+
   let best: { readonly lines: readonly Line[]; readonly score: number } | undefined;
-  for (const share of HUB_SHARES) {
-    const hub = interpolatePoint(first, middle, share);
+  for (const hub of hubs) {
     if (boxes.some((box) => distanceToBox(box, hub) < CLEARANCE.least)) continue;
 
-    const found = gaps.map(({ at }) => spokeThrough(hub, at, { middle, boxes, area, rooms }));
-    const score = found.reduce((sum, spoke) => sum + spoke.score, share * SCORES.bend);
-    if (score > (best?.score ?? Number.NEGATIVE_INFINITY)) best = { lines: found.map(({ line }) => line), score };
+    const found = spokesFrom(hub, places, { middle, boxes, area, rooms, links });
+    if (found.score > (best?.score ?? Number.NEGATIVE_INFINITY)) best = found;
   }
   if (best === undefined) return undefined;
 
@@ -171,16 +183,36 @@ function spokes(sides: readonly (readonly Box[])[], area: Box, rooms: DockRooms)
   return { outlines, lines };
 }
 
+const innerCorner = (box: Box, middle: Point): Point =>
+  cornersOf(insetBox(box, -HUB_CORNER_PX, -HUB_CORNER_PX)).reduce((a, b) => (distance(b, middle) < distance(a, middle) ? b : a));
+
 interface Surroundings {
   readonly boxes: readonly Box[];
   /** The middle of the boxes. */
   readonly middle: Point;
   readonly area: Box;
   readonly rooms: DockRooms;
+  /** A working link that the line crossed would look cut. */
+  readonly links: readonly Segment[];
+}
+
+function spokesFrom(hub: Point, gaps: readonly Point[], surroundings: Surroundings) {
+  let { rooms } = surroundings;
+  let score = 0;
+  const lines = gaps.map((gap) => {
+    const spoke = spokeThrough(hub, gap, { ...surroundings, rooms });
+    rooms = roomsAfter(spoke.line, rooms).left;
+    score += spoke.score;
+    return spoke.line;
+  });
+
+  // Two spokes form one line, which bends at the hub too.
+  const [from = hub, to = hub] = lines.map((line) => line[1]);
+  return { lines, score: score + (lines.length === 2 ? SCORES.bend * bendOf([from, hub, to]) : 0) };
 }
 
 /** The line from the hub through a gap to the area's edge, with at most one bend, that keeps furthest from the cards. */
-function spokeThrough(hub: Point, gap: Point, { middle, boxes, area, rooms }: Surroundings) {
+function spokeThrough(hub: Point, gap: Point, { middle, boxes, area, rooms, links }: Surroundings) {
   const towards = (from: Point): Point => {
     const length = distance(from, gap) || 1;
     return { x: (gap.x - from.x) / length, y: (gap.y - from.y) / length };
@@ -204,7 +236,8 @@ function spokeThrough(hub: Point, gap: Point, { middle, boxes, area, rooms }: Su
     const most = clearance + SCORES.length * length + SCORES.bend * bendOf(line);
     if (clearance < CLEARANCE.least || most <= best.score) continue;
 
-    const score = most + SCORES.noDock * countCramped(line, rooms);
+    const crossed = links.filter((link) => gapCrossing(link, segments) !== undefined).length;
+    const score = most + SCORES.link * crossed + SCORES.noDock * roomsAfter(line, rooms).cramped;
     if (score > best.score) best = { line, score };
   }
   return best;

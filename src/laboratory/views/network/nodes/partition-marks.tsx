@@ -42,24 +42,27 @@ export function SideLabels({ labels }: { readonly labels: readonly SideLabel[] }
   return labels.map(({ side, name, availability, isUnavailable, box, fontPx, lines, isCentred }) => {
     const middle = centreOf(box);
     const x = isCentred ? middle.x : box.x;
-    const step = lines > 1 && name !== '' && availability !== '' ? LINE_EM * fontPx : 0;
+    const parts = name === '' ? availability : [name, ...availability];
+    const yOf = (i: number) => middle.y + (lines > 1 ? (i - (parts.length - 1) / 2) * LINE_EM * fontPx : 0);
     return (
       <g key={side.number} data-part="side" data-side={side.name} fontSize={fontPx} dominantBaseline="central">
         <text
           x={x}
-          y={middle.y - step / 2}
+          y={yOf(0)}
           textAnchor={isCentred ? 'middle' : undefined}
           fill={sideColours(side).ink}
           className="forced-colors:fill-ink"
         >
-          <tspan fontWeight="700">{name && availability ? `${name} ` : name}</tspan>
-          <tspan
-            {...(step > 0 && { x, y: middle.y + step / 2 })}
-            fontWeight={isUnavailable ? 600 : 500}
-            fill={isUnavailable ? 'var(--bad)' : undefined}
-          >
-            {availability}
-          </tspan>
+          {parts.map((part, i) => (
+            <tspan
+              key={part}
+              {...(lines > 1 && { x, y: yOf(i) })}
+              fontWeight={part === name ? 700 : isUnavailable ? 600 : 500}
+              fill={part !== name && isUnavailable ? 'var(--bad)' : undefined}
+            >
+              {i < parts.length - 1 ? `${part} ` : part}
+            </tspan>
+          ))}
         </text>
       </g>
     );

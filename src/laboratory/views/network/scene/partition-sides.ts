@@ -3,7 +3,9 @@
 import type { NodeId } from '#base/ids.ts';
 import { type NumberedSide, partitionOf } from '#simulator/trace/facts/numbered-sides.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
+import { isInsidePolygon } from '../../picture/geometry/link-hits';
 import type { NodeGroup } from '../../picture/geometry/node-groups';
+import type { Point } from '../../picture/geometry/ring-geometry';
 
 export interface Side extends NodeGroup, NumberedSide {}
 
@@ -20,6 +22,15 @@ export function partitionSides(nodes: readonly NodeId[], view: ClusterView): rea
     return { ...side, name: `Side ${shortName}`, shortName };
   });
 }
+
+export interface OutlinedSide {
+  readonly side: Side;
+  readonly outline: readonly Point[];
+}
+
+/** Returns the side whose region contains a point, if any does. */
+export const sideAt = (partition: { readonly regions: readonly OutlinedSide[] } | undefined, at: Point): Side | undefined =>
+  partition?.regions.find(({ outline }) => isInsidePolygon(at, outline))?.side;
 
 /** `tint` is the background of a side, and `ink` the colour of its label and its links. Both follow the theme. */
 export function sideColours({ number }: NumberedSide) {
