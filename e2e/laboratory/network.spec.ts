@@ -63,9 +63,7 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   await expect(slots).toHaveText(['n1✓', 'n4✓', 'n2✓']);
 });
 
-test('a partition moves no card, and cards show what differs and open the whole value', async ({
-  page,
-}) => {
+test('a partition moves no card, and cards show what differs and open the whole value', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   const before = await middleOf(networkNode(page, 'n4'));

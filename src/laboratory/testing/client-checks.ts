@@ -1,5 +1,11 @@
 // Checks the clients in the network's picture by measuring the page.
-import { boxesOverlap, centreOf, distanceToBox, insetBox, isBoxInside } from '../views/picture/geometry/label-placement';
+import {
+  boxesOverlap,
+  centreOf,
+  distanceToBox,
+  insetBox,
+  isBoxInside,
+} from '../views/picture/geometry/label-placement';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
@@ -19,9 +25,11 @@ export function isPluggedInto(name: string, node: string): boolean {
 /** Returns the name of the side whose region has the middle of an element, in the same picture. */
 export function drawnSideOf(element: Element | null | undefined): string | undefined {
   const { x, y } = centreOf(element?.getBoundingClientRect() ?? new DOMRect());
-  const regions = element?.closest('[data-ring], [role=group]')?.querySelectorAll<SVGPathElement>('[data-region]') ?? [];
-  return [...regions].find((region) => region.isPointInFill(new DOMPoint(x, y).matrixTransform(region.getScreenCTM()?.inverse())))
-    ?.dataset.region;
+  const regions =
+    element?.closest('[data-ring], [role=group]')?.querySelectorAll<SVGPathElement>('[data-region]') ?? [];
+  return [...regions].find((region) =>
+    region.isPointInFill(new DOMPoint(x, y).matrixTransform(region.getScreenCTM()?.inverse())),
+  )?.dataset.region;
 }
 
 const LINE_STEP_PX = 3;
@@ -41,7 +49,9 @@ export function partitionProblems(): readonly string[] {
   }));
   return parts.flatMap(({ name, isLabel, box }) => [
     ...(points.some((at) => distanceToBox(box, at) === 0) ? [`the line crosses ${name}`] : []),
-    ...(isLabel && parts.some((other) => other.box !== box && boxesOverlap(other.box, box)) ? [`${name} covers something`] : []),
+    ...(isLabel && parts.some((other) => other.box !== box && boxesOverlap(other.box, box))
+      ? [`${name} covers something`]
+      : []),
   ]);
 }
 

@@ -15,9 +15,8 @@ import { LabPage } from '../page/lab-page';
 import { setKey } from '../state/selected-key';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { clientProblems, drawnSideOf, isPluggedInto, partitionProblems } from '../testing/client-checks';
-import { dragInNetwork } from '../testing/network-pointer';
-import { centreOf } from './picture/geometry/label-placement';
 import { createLab, mount, textProblems } from '../testing/mount';
+import { dragInNetwork, middleOf } from '../testing/network-pointer';
 
 const KEYS = ['cart', 'seat', 'lamp'];
 /** A value is its key followed by a number. The traffic's keys are `user1` and so on. */
@@ -151,7 +150,8 @@ async function problemsOf(lab: ObservableLab, { cut, down, last, hasHadTraffic, 
   const running = cards.map(({ dataset }) => dataset.node ?? '');
   for (const card of cards) {
     const reached = new Set([card.dataset.node ?? '']);
-    for (const a of reached) for (const b of running) if (!cut.has(`${a}>${b}`) || !cut.has(`${b}>${a}`)) reached.add(b);
+    for (const a of reached)
+      for (const b of running) if (!cut.has(`${a}>${b}`) || !cut.has(`${b}>${a}`)) reached.add(b);
     const beside = running.filter((_, i) => drawnSideOf(cards[i]) === drawnSideOf(card));
     same(`the side of ${card.dataset.node}`, sorted(beside), sorted(reached));
   }
@@ -231,7 +231,7 @@ function movesSince(before: ReturnType<typeof placesNow>): string[] {
   return [...moved.map(([name]) => `${name} moved`), ...(`${nodes}` === `${before.nodes}` ? [] : ['a node moved'])];
 }
 
-const centreOfCard = (node: string) => centreOf(all(`[data-ring] [data-node=${node}]`)[0]?.getBoundingClientRect() ?? new DOMRect());
+const centreOfCard = (node: string) => middleOf(`[data-ring] [data-node=${node}]`);
 
 function setCuts({ cut }: Known, side: readonly string[], others: readonly string[], isCut: boolean): void {
   const links = side.flatMap((a) => others.flatMap((b) => [`${a}>${b}`, `${b}>${a}`]));
@@ -347,10 +347,20 @@ async function playRandomRun(
       await lab.heal();
       await lab.partition([side]);
       known.cut.clear();
-      setCuts(known, side, nodes.filter((node) => !side.includes(node)), true);
+      setCuts(
+        known,
+        side,
+        nodes.filter((node) => !side.includes(node)),
+        true,
+      );
     } else if (canSlice) {
       const above = await slice(nodes);
-      setCuts(known, above, nodes.filter((node) => !above.includes(node)), true);
+      setCuts(
+        known,
+        above,
+        nodes.filter((node) => !above.includes(node)),
+        true,
+      );
       await expect.poll(() => lab.view('links').cut.size, { message: `seed ${seed}: ${log}` }).toBe(known.cut.size);
     } else if (action === 'cross') {
       const sideOf = (node: string) => drawnSideOf(all(`[data-ring] [data-node=${node}]`)[0]);
@@ -359,7 +369,12 @@ async function playRandomRun(
         const commands = lab.commandLog().length;
         await dragInNetwork(centreOfCard(a), centreOfCard(b));
         await expect.poll(() => lab.commandLog().length, { message: `seed ${seed}: ${log}` }).toBeGreaterThan(commands);
-        setCuts(known, [a], nodes.filter((node) => node !== a), true);
+        setCuts(
+          known,
+          [a],
+          nodes.filter((node) => node !== a),
+          true,
+        );
         setCuts(known, [a], joined, false);
       }
     } else if (action === 'cut') {

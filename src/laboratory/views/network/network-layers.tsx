@@ -18,8 +18,8 @@ import { type Target, targetAt } from './controls/pointer-targets';
 import { useNetworkGestures } from './controls/use-network-gestures';
 import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/network-mode';
-import { sideAt } from './scene/partition-sides';
 import { NetworkDrawing } from './network-drawing';
+import { sideAt } from './scene/partition-sides';
 
 const EnlargedRing = prefetchedComponent(async () => (await import('../ring/enlarged-ring')).EnlargedRing);
 const GestureStroke = prefetchedComponent(async () => (await import('./network-overlays')).GestureStroke);

@@ -143,7 +143,12 @@ function involvedNodes(frame: NetworkFrame, scene: NetworkScene, view: ClusterVi
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: NetworkFrame, nodes: readonly NodeId[], hasCuts: boolean, divide: typeof layoutPartition | undefined): PartitionedLayout {
+function layoutOf(
+  frame: NetworkFrame,
+  nodes: readonly NodeId[],
+  hasCuts: boolean,
+  divide: typeof layoutPartition | undefined,
+): PartitionedLayout {
   const { fixed, stage, hosts, isCompact, join } = frame;
   const area = stage.network;
   if (fixed !== undefined) return { ...fixed, area };

@@ -153,7 +153,8 @@ function availabilityTexts(summary: SideSummary): readonly (readonly string[])[]
 export function fillSideLabel(place: SidePlace, summary: SideSummary | undefined, isNamed: boolean): SideLabel | [] {
   const { side, box, lines } = place;
   const [name, letter] = isNamed ? [side.name, side.shortName] : ['', ''];
-  const texts = summary === undefined ? [] : availabilityTexts(summary).map((halves) => (lines > 2 ? halves : [halves.join(' ')]));
+  const texts =
+    summary === undefined ? [] : availabilityTexts(summary).map((halves) => (lines > 2 ? halves : [halves.join(' ')]));
   const forms = [
     ...texts.flatMap((availability) => [name, ''].map((each) => ({ name: each, availability }))),
     ...(isNamed ? [name, letter] : []).map((each) => ({ name: each, availability: [] })),

@@ -8,10 +8,10 @@ import { type Box, boxesOverlap, centreOf, diagramBounds } from '../../picture/g
 import { segmentsOf } from '../../picture/geometry/message-paths';
 import { findDockAreas, wallAlong } from '../clients/dock-areas';
 import { placeSideLabels } from '../labels/side-labels';
+import { sideAt } from '../scene/partition-sides';
 import { DOCK_EM, dockFontPx } from './card-sizes';
 import { layoutNetwork, MAX_NODES_WITH_EQUAL_CARDS } from './network-layout';
 import { layoutPartition } from './partition-layout';
-import { sideAt } from '../scene/partition-sides';
 import { clearanceOf } from './side-outlines';
 import { layoutStage } from './stage-layout';
 

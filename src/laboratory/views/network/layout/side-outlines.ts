@@ -184,7 +184,9 @@ function spokes(sides: readonly (readonly Box[])[], area: Box, rooms: DockRooms)
 }
 
 const innerCorner = (box: Box, middle: Point): Point =>
-  cornersOf(insetBox(box, -HUB_CORNER_PX, -HUB_CORNER_PX)).reduce((a, b) => (distance(b, middle) < distance(a, middle) ? b : a));
+  cornersOf(insetBox(box, -HUB_CORNER_PX, -HUB_CORNER_PX)).reduce((a, b) =>
+    distance(b, middle) < distance(a, middle) ? b : a,
+  );
 
 interface Surroundings {
   readonly boxes: readonly Box[];

@@ -29,8 +29,10 @@ export interface OutlinedSide {
 }
 
 /** Returns the side whose region contains a point, if any does. */
-export const sideAt = (partition: { readonly regions: readonly OutlinedSide[] } | undefined, at: Point): Side | undefined =>
-  partition?.regions.find(({ outline }) => isInsidePolygon(at, outline))?.side;
+export const sideAt = (
+  partition: { readonly regions: readonly OutlinedSide[] } | undefined,
+  at: Point,
+): Side | undefined => partition?.regions.find(({ outline }) => isInsidePolygon(at, outline))?.side;
 
 /** `tint` is the background of a side, and `ink` the colour of its label and its links. Both follow the theme. */
 export function sideColours({ number }: NumberedSide) {

@@ -1,0 +1,32 @@
+// The referee's random plans rarely heal and cut at one time, as the page does when a node changes sides.
+import { expect, it } from 'vitest';
+import { nodeId } from '#base/ids.ts';
+import { linksAcrossGroups } from '#simulator/lab/api/arguments.ts';
+import { parsePlan } from '../../plan';
+import { falseClaimsOf, hearPlan } from './referee';
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
+const cutOff = (...side: string[]) => ({ kind: 'Cut', links: linksAcrossGroups(NODES, [side]) });
+const healOfN2 = {
+  kind: 'Heal',
+  links: ['n1', 'n5'].flatMap((peer) => [
+    { from: 'n2', to: peer },
+    { from: peer, to: 'n2' },
+  ]),
+};
+
+it('a change of sides is one true statement, which is false of another node', () => {
+  const steps = [
+    { at: 100_000, command: cutOff('n1', 'n5') },
+    { at: 200_000, command: healOfN2 },
+    { at: 200_000, command: cutOff('n1', 'n2', 'n5') },
+  ];
+  const plan = parsePlan({ seed: 1, config: {}, mayLose: [], isRefereed: true, steps, healAt: 300_000 });
+  const said = hearPlan(plan).utterances.filter(({ statement }) => statement.kind.startsWith('link-'));
+  expect(said.map(({ statement, moment }) => falseClaimsOf(statement, moment))).toEqual([[], []]);
+
+  const { statement, moment } = said[1] ?? {};
+  if (statement?.kind !== 'link-cut' || moment === undefined) throw new Error('The move has no statement.');
+  expect(statement.mover).toBe('n2');
+  expect(falseClaimsOf({ ...statement, mover: nodeId('n3') }, moment)).toEqual(['hasMoved']);
+});
