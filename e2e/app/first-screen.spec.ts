@@ -6,7 +6,6 @@ import {
   inPage,
   liveNodes,
   networkLink,
-  networkNode,
   nodeRow,
   openPage,
   openQuiet,

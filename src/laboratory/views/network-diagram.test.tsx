@@ -20,6 +20,7 @@ import { mountLaboratory } from '../testing/mount-page';
 import { labWithSuspectedNode } from '../testing/suspected-node';
 import { MovableTokenContext } from './network/scene/movable-token';
 import { NetworkDiagram } from './network-diagram';
+import { boxesOverlap } from './picture/geometry/label-placement';
 import { OnStage } from './why/why-button';
 
 const KEY = 'seat:14C';

@@ -46,7 +46,8 @@ it('a slice cuts the links of a crashed node too, so the partition outlasts its 
   const y = (all(card('n5'))[0]?.getBoundingClientRect().top ?? 0) - 10;
 
   await dragInNetwork({ x: left + 2, y }, { x: right - 2, y });
-  await expect.poll(() => realSides(lab)).toBe('n1,n2 | n3,n4,n5');
+  await expect.poll(() => lab.view('links').cut.size).toBeGreaterThan(0);
+  expect(realSides(lab), `${[...lab.view('links').cut.keys()]}`).toBe('n1,n2 | n3,n4,n5');
   await lab.start('n2');
   await expect.poll(() => drawnSides()).toBe('AABBB');
 });

@@ -107,10 +107,13 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
       <div
         {...gestures.handlers}
         className="absolute inset-0 cursor-crosshair touch-pinch-zoom"
-        onDoubleClick={() => {
-          if (menuNode === undefined) return;
+        onDoubleClick={({ target: element }) => {
+          const card = element instanceof Element && !element.closest('[data-controls]') && element.closest('[data-node]');
+          const node = card && network.nodes[[...(cards.current?.children ?? [])].indexOf(card)]?.node;
+          if (!node) return;
+
           closeMenu();
-          if (scene.controls === 'all') selectTarget({ kind: 'node', node: menuNode });
+          if (scene.controls === 'all') selectTarget({ kind: 'node', node });
         }}
       >
         <NetworkDrawing {...{ frame, scene, network, view, target, meaning }} />

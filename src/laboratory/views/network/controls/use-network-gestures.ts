@@ -93,7 +93,8 @@ export function useNetworkGestures(given: NetworkGestureActions) {
   const [linkMenu, setLinkMenu] = useState<LinkMenu>();
   const mayCut = useAllows('cut') && canCut;
   const press = useRef<Press | undefined>(undefined);
-  const meaning = stroke && interpretStroke(stroke, [...links, ...dormantLinks], points);
+  const interpret = (drawn: Stroke) => interpretStroke(drawn, [...links, ...dormantLinks], points);
+  const meaning = stroke && interpret(stroke);
 
   const applyClick = (target: Target | undefined) => {
     if (target?.kind === 'node') return openMenu(target.node);
@@ -105,10 +106,12 @@ export function useNetworkGestures(given: NetworkGestureActions) {
     else void actions.cutLink(from, to, act === 'cut-one-way');
   };
 
-  const applyStroke = () => {
-    if (meaning?.kind === 'lasso' && meaning.inside.length > 0) void actions.partition([meaning.inside]);
-    if (meaning?.kind === 'knife' && meaning.links.length > 0)
-      void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
+  /** The last moves of a quick drag may not have been rendered, so the stroke is completed to where it ends. */
+  const applyStroke = ({ path, lasso }: Stroke, end: Point) => {
+    const action = interpret({ path: [...path, end], lasso });
+    if (action.kind === 'lasso' && action.inside.length > 0) void actions.partition([action.inside]);
+    if (action.kind === 'knife' && action.links.length > 0)
+      void actions.cutLinks(action.links.map(({ from, to }) => [from, to]));
   };
 
   const updateHover = (next: Hovered) => {
@@ -143,16 +146,17 @@ export function useNetworkGestures(given: NetworkGestureActions) {
     setStroke({ path: [...(stroke?.path ?? [start.from]), at], lasso: start.lasso });
   };
 
+  const otherSideAt = (node: NodeId, at: Point) => (sideAt(at)?.nodes.includes(node) ? undefined : sideAt(at));
+
   const dragCard = (node: NodeId, { from }: Press, at: Point, event: PointerEvent<HTMLElement>) => {
     if (drag === undefined && (distance(from, at) < DRAG_THRESHOLD_PX || !mayCut || !sideAt(from))) return;
     if (drag === undefined) event.currentTarget.setPointerCapture(event.pointerId);
     updateHover(undefined);
-    const side = sideAt(at);
-    setDrag({ node, at, to: side?.nodes.includes(node) ? undefined : side });
+    setDrag({ node, at, to: otherSideAt(node, at) });
   };
 
-  const dropCard = ({ node, to }: CardDrag) => {
-    const [peer] = to?.nodes ?? [];
+  const dropCard = (node: NodeId, at: Point) => {
+    const [peer] = otherSideAt(node, at)?.nodes ?? [];
     if (peer !== undefined) void actions.moveToSide(node, peer);
   };
 
@@ -191,9 +195,10 @@ export function useNetworkGestures(given: NetworkGestureActions) {
       onPointerUp: (event: PointerEvent<HTMLElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
-        const isClick = !start.isOnControl && distance(start.from, pointerPosition(event)) < DRAG_THRESHOLD_PX;
-        if (drag !== undefined) dropCard(drag);
-        else if (stroke !== undefined) applyStroke();
+        const at = pointerPosition(event);
+        const isClick = !start.isOnControl && distance(start.from, at) < DRAG_THRESHOLD_PX;
+        if (drag !== undefined) dropCard(drag.node, at);
+        else if (stroke !== undefined) applyStroke(stroke, at);
         // Ignore the second click of a double click on a link, because it would undo the cut.
         else if (isClick && (!start.again || start.target?.kind !== 'link')) applyClick(start.target);
         endGesture();

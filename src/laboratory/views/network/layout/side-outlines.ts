@@ -14,7 +14,7 @@ export interface SideOutlines {
 }
 
 /** In px. A line that is further from the cards than `enough` gains nothing more. */
-const CLEARANCE = { least: 1.5, straight: 5, enough: 14, fromDock: 6 };
+const CLEARANCE = { least: 1.5, straight: 5, enough: 14, fromDock: 7 };
 /**
  * In px of clearance: for a level or upright line, a right angle, 1 px of length, a crossed link within a side, and a card
  * without room for a dock.
