@@ -249,7 +249,7 @@ async function slice(nodes: readonly string[]): Promise<readonly string[]> {
   const { left, right } = all('[data-ring]')[0]?.getBoundingClientRect() ?? new DOMRect();
   const above = nodes.filter((node) => centreOfCard(node).y < y);
 
-  await dragInNetwork({ x: left + 1, y }, { x: right - 1, y });
+  await dragInNetwork({ x: left + 16, y }, { x: right - 16, y });
   return above;
 }
 

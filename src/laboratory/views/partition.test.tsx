@@ -45,7 +45,7 @@ it('a slice cuts the links of a crashed node too, so the partition outlasts its 
   const { left = 0, right = 0 } = all('[data-ring]')[0]?.getBoundingClientRect() ?? {};
   const y = (all(card('n5'))[0]?.getBoundingClientRect().top ?? 0) - 10;
 
-  await dragInNetwork({ x: left + 2, y }, { x: right - 2, y });
+  await dragInNetwork({ x: left + 16, y }, { x: right - 16, y });
   await expect.poll(() => lab.view('links').cut.size).toBeGreaterThan(0);
   expect(realSides(lab), `${[...lab.view('links').cut.keys()]}`).toBe('n1,n2 | n3,n4,n5');
   await lab.start('n2');

@@ -23,7 +23,7 @@ const SCORES = { level: 30, bend: -7, length: -0.02, link: -14, noDock: -100 };
 const STRAIGHT_DIRECTIONS = 180;
 const SPOKE_DIRECTIONS = 16;
 /** How far before its gap a spoke may bend, as shares of a card's width and of its height. */
-const BENDS = [0, 0.35, 0.7];
+const BENDS = [0, 0.35, 0.7, 1.05, 1.4];
 /** The hubs to try, on the way from the middle of the gaps to the middle of the cards. */
 const HUB_SHARES = [0, 0.35, 0.7, 1];
 /** A hub may also stand this far from the inner corner of a card that is alone on its side. */
