@@ -108,7 +108,8 @@ export function NetworkLayers({ frame, scene, view, hasHeader = false }: Network
         {...gestures.handlers}
         className="absolute inset-0 cursor-crosshair touch-pinch-zoom"
         onDoubleClick={({ target: element }) => {
-          const card = element instanceof Element && !element.closest('[data-controls]') && element.closest('[data-node]');
+          const card =
+            element instanceof Element && !element.closest('[data-controls]') && element.closest('[data-node]');
           const node = card && network.nodes[[...(cards.current?.children ?? [])].indexOf(card)]?.node;
           if (!node) return;
 

@@ -166,10 +166,11 @@ function layoutOf(
   };
   const sides = withStrays(frame.sides);
   const request = { ...stage, area, nodes, isCompact };
-  const hasDocks = stage.hasClients && stage.shape === 'plain';
+  // A client that docked beside a ring above the network would be on no side.
+  const hasDocks = stage.hasClients && stage.shape === 'plain' && (!stage.isBelowRing || sides.length > 0);
 
   const groups = withStrays(frame.datacenters);
-  const whole = layoutNetwork({ ...request, groups, hasDocks: hasDocks && !stage.isBelowRing });
+  const whole = layoutNetwork({ ...request, groups, hasDocks });
   const inBands = () => ({ ...layoutNetwork({ ...request, groups: sides, isPartition: true, hasDocks }), area });
   const dockPx = hasDocks ? dockFontPx(whole.card?.fontPx ?? stage.fontPx) : undefined;
   return divide?.({ ...whole, area, dockFontPx: dockPx }, sides, inBands) ?? { ...whole, area };

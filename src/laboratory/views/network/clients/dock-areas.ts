@@ -58,7 +58,7 @@ const SEEDS = [
   { widthEm: DOCK_EM.leastWidth, cost: 9 },
 ];
 /** In units of 1 em of cable. */
-const COSTS = { inward: 2.5, sideways: 2, coversLink: 5, shift: 1.5 };
+const COSTS = { inward: 2.5, sideways: 2, coversLink: 5, shift: 1.5, lowered: 20 };
 /** How far an area may be moved along its node's edge, as shares of its width. */
 const SHIFTS = [0, -0.35, 0.35, -1.05, 1.05, -1.6, 1.6];
 const STEP_EM = 0.4;
@@ -165,10 +165,13 @@ function* candidates({ slot, bounds, offset }: DockSite, { centre, fontPx }: Sur
     for (const side of ['left', 'right'] as const) {
       const isInward = (side === 'left') === middle.x > centre.x;
       const x = side === 'left' ? slot.x - plug - width : slot.x + slot.width + plug;
-      const y = Math.min(slot.y, middle.y - height / 2);
-      const anchor = { x: side === 'left' ? x + width : x, y: y + height / 2 };
-      const cost = seed.cost + COSTS.sideways + (isInward ? COSTS.inward : 0);
-      yield { cost, area: { side, anchor, isFar: false, box: { x, y, width, height } } };
+      const top = Math.min(slot.y, middle.y - height / 2);
+      // The line of a partition can pass too close to the card's top.
+      for (const y of [top, middle.y - height / 2]) {
+        const anchor = { x: side === 'left' ? x + width : x, y: y + height / 2 };
+        const cost = seed.cost + COSTS.sideways + (isInward ? COSTS.inward : 0) + (y === top ? 0 : COSTS.lowered);
+        yield { cost, area: { side, anchor, isFar: false, box: { x, y, width, height } } };
+      }
     }
   }
 }

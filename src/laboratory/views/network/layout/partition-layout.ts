@@ -65,6 +65,7 @@ function dockRoomsOf({ slots, area, dockFontPx }: LayoutInArea): DockRooms {
 
   return cards.map((card) => {
     const x = card.x + (card.width - width) / 2;
+    const top = card.y + (card.height - height) / 2;
     const rooms = [
       ...[card.y - height - plug, card.y + card.height].map((y) => ({ x, y, width, height: height + plug })),
       ...[card.x - width - plug, card.x + card.width].map((left) => ({

@@ -19,7 +19,7 @@ const CLEARANCE = { least: 1.5, straight: 5, enough: 14, fromDock: 7 };
  * In px of clearance: for a level or upright line, a right angle, 1 px of length, a crossed link within a side, and a card
  * without room for a dock.
  */
-const SCORES = { level: 30, bend: -7, length: -0.02, link: -14, noDock: -100 };
+const SCORES = { level: 30, bend: -7, length: -0.02, link: -14, noDock: -1000 };
 const STRAIGHT_DIRECTIONS = 180;
 const SPOKE_DIRECTIONS = 16;
 /** How far before its gap a spoke may bend, as shares of a card's width and of its height. */
