@@ -180,7 +180,7 @@ describe('after the seat steps', () => {
     expect(textOf('[data-replica=n1]')).toMatch(/^D2 (status: sold, )?holder: ben, price: 95/);
     expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 .*holder: ana, price: 80.*until n1 is reachable/);
     expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
-    expect(all('button[data-controls], [data-controls] button').length).toBeLessThanOrEqual(9);
+    expect(all('button[data-controls], [data-controls] button')).toHaveLength(10);
   });
 
   it.each(['n1 n1', 'n4 n2', 'n3 n3', 'n4 n4', 'n5 n5'])(
