@@ -34,6 +34,8 @@ export interface SideLabel extends SidePlace {
   readonly name: string;
   /** Its lines. */
   readonly availability: readonly string[];
+  /** Whether it is known what the side can do, even if the label has no room to say so. */
+  readonly hasSummary: boolean;
   /** Whether the side cannot serve reads or writes. */
   readonly isUnavailable: boolean;
 }
@@ -167,5 +169,5 @@ export function fillSideLabel(place: SidePlace, summary: SideSummary | undefined
     })
     .find(({ fontPx }) => fontPx >= Math.max(LABEL_FONT_PX, LEAST_FONT_SHARE * place.fontPx) - 0.01);
   const isUnavailable = summary?.read === 'no' || summary?.write === 'no';
-  return fitting === undefined ? [] : { ...place, ...fitting, isUnavailable };
+  return fitting === undefined ? [] : { ...place, ...fitting, isUnavailable, hasSummary: summary !== undefined };
 }

@@ -39,13 +39,13 @@ export const PartitionRegions = memo(function PartitionRegions({ partition }: { 
 });
 
 export function SideLabels({ labels }: { readonly labels: readonly SideLabel[] }) {
-  return labels.map(({ side, name, availability, isUnavailable, box, fontPx, lines, isCentred }) => {
+  return labels.map(({ side, name, availability, hasSummary, isUnavailable, box, fontPx, lines, isCentred }) => {
     const middle = centreOf(box);
     const x = isCentred ? middle.x : box.x;
     const parts = name === '' ? availability : [name, ...availability];
     const yOf = (i: number) => middle.y + (lines > 1 ? (i - (parts.length - 1) / 2) * LINE_EM * fontPx : 0);
     return (
-      <g key={side.number} data-part="side" data-side={side.name} fontSize={fontPx} dominantBaseline="central">
+      <g key={side.number} data-part="side" data-side={hasSummary ? side.name : undefined} fontSize={fontPx} dominantBaseline="central">
         <text
           x={x}
           y={yOf(0)}
