@@ -45,7 +45,13 @@ export function SideLabels({ labels }: { readonly labels: readonly SideLabel[] }
     const parts = name === '' ? availability : [name, ...availability];
     const yOf = (i: number) => middle.y + (lines > 1 ? (i - (parts.length - 1) / 2) * LINE_EM * fontPx : 0);
     return (
-      <g key={side.number} data-part="side" data-side={hasSummary ? side.name : undefined} fontSize={fontPx} dominantBaseline="central">
+      <g
+        key={side.number}
+        data-part="side"
+        data-side={hasSummary ? side.name : undefined}
+        fontSize={fontPx}
+        dominantBaseline="central"
+      >
         <text
           x={x}
           y={yOf(0)}
