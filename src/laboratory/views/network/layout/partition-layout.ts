@@ -69,8 +69,8 @@ function dockRoomsOf({ slots, area, dockFontPx }: LayoutInArea): DockRooms {
     const rooms = [
       ...[card.y - height - plug, card.y + card.height].map((y) => ({ x, y, width, height: height + plug })),
       ...[card.x - width - plug, card.x + card.width].map((left) => ({
-        ...card,
         x: left,
+        y: top,
         width: width + plug,
         height,
       })),
