@@ -24,8 +24,8 @@ const STRAIGHT_DIRECTIONS = 180;
 const SPOKE_DIRECTIONS = 16;
 /** How far before its gap a spoke may bend, as shares of a card's width and of its height. */
 const BENDS = [0, 0.35, 0.7, 1.05, 1.4];
-/** The hubs to try, on the way from the middle of the gaps to the middle of the cards. */
-const HUB_SHARES = [0, 0.35, 0.7, 1];
+/** The hubs to try, on the way from the middle of the gaps to the middle of the cards, and beyond. */
+const HUB_SHARES = [0, 0.35, 0.7, 1, 1.35];
 /** A hub may also stand this far from the inner corner of a card that is alone on its side. */
 const HUB_CORNER_PX = 7;
 /** More cards have so many links that they are drawn faintly. */
