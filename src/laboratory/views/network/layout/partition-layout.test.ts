@@ -81,6 +81,9 @@ function problemsOf(size: (typeof STAGES)[number], groups: readonly (readonly No
     ...labels.map(({ side, box }) => ({ name: `the label of ${side.name}`, box, side })),
     ...firstLines.flatMap((box, i) => (box ? { name: `the dock at ${plugs[i]}`, box, side: sideOf(plugs[i]) } : [])),
   ];
+  // Among many cards, a small side may have room for only one of its two clients.
+  const mayCompete =
+    slots.size > MAX_NODES_WITH_EQUAL_CARDS && sideOf(plugs[0]) === sideOf(plugs[1]) && docks.some(Boolean);
   const borders = partition.lines.flatMap(segmentsOf);
   return [
     ...parts.flatMap(({ name, box, side }) => [
@@ -88,7 +91,7 @@ function problemsOf(size: (typeof STAGES)[number], groups: readonly (readonly No
       parts.some((other) => other.box !== box && boxesOverlap(other.box, box)) && `${name} overlaps something`,
       sideAt(partition, centreOf(box)) !== side && `${name} is not on its side`,
     ]),
-    docks.includes(undefined) && 'a client has no dock',
+    docks.includes(undefined) && !mayCompete && 'a client has no dock',
     labels.length < sides.length && slots.size <= MAX_NODES_WITH_EQUAL_CARDS && 'a side has no label',
     slots !== whole.slots && isOval(whole.slots) && 'the cards move',
   ].filter((problem) => problem !== false);
