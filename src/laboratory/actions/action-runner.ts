@@ -1,12 +1,11 @@
 // Runs the user's actions on the cluster, each in its turn.
 
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
-import { isRepairPending } from '#simulator/trace/facts/pending-repair.ts';
+import { isRepairPending, MAX_REPAIR_US } from '#simulator/trace/facts/pending-repair.ts';
 import { isCancellation } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { type Task, useGuidance } from '../guidance/guidance';
 import type { Turn } from '../playback/playback';
-import { MAX_REPAIR_US } from '../playback/queue';
 import { playbackOf } from '../playback/store';
 import { asOneAction, noteBeginning, useUndoState } from '../state/action-history';
 import { isOpeningOtherRun, useRuns } from '../state/runs';

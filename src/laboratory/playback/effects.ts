@@ -4,7 +4,7 @@ import { createStore, type StoreApi } from 'zustand';
 import { assertUnreachable } from '#base/assert.ts';
 import { LabError } from '#base/lab-error.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
-import { reconnects } from '#simulator/trace/facts/pending-repair.ts';
+import { MAX_REPAIR_US, reconnects } from '#simulator/trace/facts/pending-repair.ts';
 import { unreadBeats } from './caption';
 import type { Effect, Input } from './messages';
 import {
@@ -16,7 +16,7 @@ import {
   type StoryView,
   type Turn,
 } from './playback';
-import { MAX_REPAIR_US, queuedActions } from './queue';
+import { queuedActions } from './queue';
 import { step } from './step';
 
 /** What playback needs from the page, or from a test. */

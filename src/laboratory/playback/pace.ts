@@ -3,13 +3,13 @@
 import { isAutoSpeed, messageSecondsOf } from '#simulator/lab/playback/replay-pace.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
 import { changesFaults } from '#simulator/trace/facts/faults.ts';
+import { MAX_REPAIR_US } from '#simulator/trace/facts/pending-repair.ts';
 import { hasTraffic, isUnderWay, requestsUnderWay } from '#simulator/trace/facts/request-progress.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import { unreadBeats } from './caption';
 import { followMessages, shareOfTime } from './caption-time';
 import { type Narration, NOT_FOLLOWING, type Now, type Pace, type Playback, type Wait } from './playback';
-import { MAX_REPAIR_US } from './queue';
 
 /** Events that start no beat, so playback need not stop for them. Gossip starts beats only in its own view. */
 const QUIET_KINDS = [

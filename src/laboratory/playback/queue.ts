@@ -3,14 +3,12 @@
 // recovered from a fault that has ended. The Lab API has no such queue.
 import { isLoadRequest } from '#base/load-request-ids.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
-import { isRepairPending, reconnects } from '#simulator/trace/facts/pending-repair.ts';
+import { isRepairPending, MAX_REPAIR_US, reconnects } from '#simulator/trace/facts/pending-repair.ts';
 import { hasTraffic, isUnderWay } from '#simulator/trace/facts/request-progress.ts';
 import { isMerkleSample, SAMPLE_CLIENT } from '#simulator/trace/facts/sample-writes.ts';
 import { type Action, hasEnded, type Now, type Queue, type Turn, type Wait } from './playback';
 
 const MAX_QUEUED_PER_CLIENT = 8;
-/** An action waits for a repair until this long after the heal, start or resume. */
-export const MAX_REPAIR_US = 5_000_000;
 
 export const actionText = ({ client, name }: Turn): string => (client === undefined ? name : `${client}’s ${name}`);
 

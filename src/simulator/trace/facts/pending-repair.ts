@@ -5,6 +5,9 @@ import type { LabEvent } from '../events/event';
 import type { ClusterView, MemberStatusView } from '../views/views';
 import { obstacleBetween } from './faults';
 
+/** An action waits for a repair for at most this long. */
+export const MAX_REPAIR_US = 5_000_000;
+
 /** Whether the event lets nodes reach each other again. */
 export const reconnects = ({ kind }: LabEvent): boolean =>
   kind === 'LinkHealed' || kind === 'NodeStarted' || kind === 'NodeResumed';
