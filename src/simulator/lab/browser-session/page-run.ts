@@ -5,6 +5,7 @@ import { LabError } from '#base/lab-error.ts';
 import { settingsFrom } from '#store/protocol/settings.ts';
 import type { Command } from '../../cluster/conductor/commands/command';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
+import type { TraceHead } from '../../trace/log/trace-log';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { ClusterLab } from '../facade/cluster-lab';
@@ -27,6 +28,8 @@ export interface PageRunOptions {
   readonly refusalOf?: ((command: Command) => string | undefined) | undefined;
   /** Returns the run as soon as its first action can be watched, and replays the rest in the background. */
   readonly opensEarly?: boolean | undefined;
+  /** What the lab's trace begins with. */
+  readonly head?: TraceHead;
 }
 
 export interface PageRun extends Pick<PageRunOptions, 'refusalOf'> {
@@ -49,15 +52,15 @@ type Outcome = Pick<PageRun, 'isSame' | 'mismatch'>;
 /** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
   run: Run,
-  { executor = 'workers', onProgress, signal, refusalOf, opensEarly, confirm }: PageRunOptions = {},
+  { executor = 'workers', onProgress, signal, refusalOf, opensEarly, confirm, head }: PageRunOptions = {},
 ): Promise<PageRun> {
   const warning = longWorkWarning('run', workOfRun(run));
   if (warning !== undefined) await confirm?.(warning);
   const report = (at: LabTime, until: LabTime) =>
     onProgress?.(at, until, warning && labTimeReachedText(at / 1000, endOfRun(run) / 1000));
 
-  const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
-  const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
+  const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run, head) : undefined;
+  const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined, head));
   const cancel = (): void => void lab.close();
   signal?.addEventListener('abort', cancel);
 
@@ -114,19 +117,25 @@ type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: ClusterLab };
  * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is too
  * much work, has too many nodes or spans page reloads, or storage is unavailable.
  */
-async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
+async function tryOpenOnWorkers(run: Run, head?: TraceHead): Promise<OpenedRun | undefined> {
   if (run.sessions !== undefined || !isQuickOnWorkers(run)) return undefined;
   try {
     settingsFrom({ ...run.settings, nodes: [...run.settings.nodes] }, 'workers');
     await removeOrphanedRunDisks();
     const disks = await allocateRunDisks();
-    return await openLab(run, disks.name, 'workers', disks.leave);
+    return await openLab(run, disks.name, 'workers', disks.leave, head);
   } catch {
     return undefined; // the caller retries in process, which reports any error in the run itself
   }
 }
 
-async function openLab(run: Run, name: string, executor: ExecutorName, leave: () => Promise<void>): Promise<OpenedRun> {
+async function openLab(
+  run: Run,
+  name: string,
+  executor: ExecutorName,
+  leave: () => Promise<void>,
+  head?: TraceHead,
+): Promise<OpenedRun> {
   const { settings, seed, commands, sessions } = run;
   const cluster = { settings, seed, executor };
   const options: OpenOptions = {
@@ -138,7 +147,7 @@ async function openLab(run: Run, name: string, executor: ExecutorName, leave: ()
     ...(sessions === undefined ? {} : { sessions }),
   };
   try {
-    const lab = await ClusterLab.open(options, openWorkerConductor);
+    const lab = await ClusterLab.open(options, openWorkerConductor, head);
     const close = async (): Promise<void> => {
       await lab.close();
       await leave();

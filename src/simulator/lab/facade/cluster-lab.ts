@@ -29,7 +29,7 @@ import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace
 import type { Inspected, Query } from '../../cluster/wire/inspection';
 import { type LinkSettings, linkKey } from '../../cluster/wire/link';
 import type { LabEvent } from '../../trace/events/event';
-import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
+import { TRACE_LIMITS, type TraceHead, TraceLog } from '../../trace/log/trace-log';
 import { lastResponseOf } from '../../trace/projections/client-contexts';
 import type { LoadResult } from '../../trace/projections/load-metrics';
 import type { ClusterView, ViewName } from '../../trace/views/views';
@@ -204,7 +204,7 @@ export class ClusterLab implements ObservableLab {
   }
 
   /** Throws a LabError, leaving nothing running, if the nodes' storage cannot be opened. */
-  static async open(options: OpenOptions, openConductor: OpenConductor): Promise<ClusterLab> {
+  static async open(options: OpenOptions, openConductor: OpenConductor, head?: TraceHead): Promise<ClusterLab> {
     const early: Feed[] = []; // feed parts that arrive before the lab exists
     let lab: ClusterLab | undefined;
     const port = await openConductor(options, (part) => {
@@ -212,7 +212,7 @@ export class ClusterLab implements ObservableLab {
       else lab.handleFeed(part);
       return lab?.throttle?.afterEvents(part.events);
     });
-    const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded });
+    const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded }, head);
     lab = new ClusterLab(port, trace, options.sessions);
     for (const part of early) lab.handleFeed(part);
     await lab.queue.progress.waitForPosition(port.opening.part);

@@ -6,6 +6,7 @@ import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { findReplacedVersion, isOverwrite, isSameWrite, overwrittenDots } from '../facts/overwrite';
+import { nextVersionLabel } from '../facts/version-numbers';
 import { nameNewVersion } from '../text/version-names';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
@@ -45,7 +46,7 @@ export const versionsProjection: Projection<VersionsState> = {
         const next =
           event.kind === 'VersionMinted'
             ? applyVersionCreated(view, event, whole, limit)
-            : applyVersionStored(view, event, limit);
+            : applyVersionStored(view, event, whole, limit);
         setBounded(state, event.key, next, MAX_KEYS);
 
         const [had, has] = [view, next].map(({ holders }) => holders.get(event.node as NodeId)?.holds ?? []);
@@ -267,7 +268,7 @@ function applyVersionCreated(
     const obstacle = obstacleBetween(whole, event.node as NodeId, node);
     return obstacle === undefined ? [] : [[node, obstacle] as const];
   });
-  const label = `D${seen}`;
+  const label = nextVersionLabel(cluster, view, { request, id });
   const parents = overwrote.length > 0 ? overwrote : parentsOf(id, context, view.versions.values());
   const sent = requests.recent.get(request);
   const version: VersionNode = {
@@ -310,9 +311,14 @@ function earlierEffectOf(attempt: EventOf<'VersionMinted'>, { versions }: KeyVie
   return twins.length === 0 ? undefined : { acknowledgedAt: twins.find((twin) => twin.acknowledged)?.acknowledged?.at };
 }
 
-function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limit: number): KeyView {
+function applyVersionStored(
+  view: KeyView,
+  event: EventOf<'VersionStored'>,
+  whole: ClusterView,
+  limit: number,
+): KeyView {
   const holds = event.siblings.map((sibling) => versionId(sibling.dot));
-  const known = withUntracedVersions(view, event, { holds }, limit);
+  const known = withUntracedVersions(view, event, { holds }, whole, limit);
   const [other] = known.holders.values();
   const before = known.holders.get(event.node as NodeId)?.holds;
   const holder: HolderView = {
@@ -332,6 +338,7 @@ function withUntracedVersions(
   view: KeyView,
   event: EventOf<'VersionStored'>,
   holding: Holding,
+  { cluster }: ClusterView,
   limit: number,
 ): KeyView {
   const unknown = event.siblings.filter((sibling) => !view.versions.has(versionId(sibling.dot)));
@@ -341,8 +348,9 @@ function withUntracedVersions(
   const versions = new Map(view.versions);
   let seen = view.seen;
   for (const sibling of unknown) {
+    const label = nextVersionLabel(cluster, { key: view.key, seen, versions }, { id: versionId(sibling.dot) });
     seen++;
-    const version = buildUntracedVersion(sibling, event, `D${seen}`, versions.values());
+    const version = buildUntracedVersion(sibling, event, label, versions.values());
     versions.set(version.id, version);
   }
   evictVersionsOverLimit(versions, holders, Math.max(limit, held));

@@ -126,7 +126,7 @@ export type KeyNote = { readonly at: LabTime; readonly node: NodeId } & (
 
 export interface KeyView {
   readonly key: string;
-  /** Number of versions seen so far. The next version gets the label `D${seen + 1}`. */
+  /** Number of versions seen so far. See `nextVersionLabel`. */
   readonly seen: number;
   /** Up to 200 versions, oldest first. Versions that no node holds are evicted first. */
   readonly versions: ReadonlyMap<string, VersionNode>;
@@ -137,6 +137,12 @@ export interface KeyView {
 }
 
 export type VersionsView = ReadonlyMap<string, KeyView>;
+
+/**
+ * For each key, the numbers in its versions' labels and the highest of them. A version is listed under the request that
+ * wrote it, or under its id if that request is unknown.
+ */
+export type VersionNumbers = ReadonlyMap<string, { readonly of: ReadonlyMap<string, number>; readonly last: number }>;
 
 export interface HintView {
   readonly holder: NodeId;

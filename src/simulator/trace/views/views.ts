@@ -24,7 +24,7 @@ import type { RecordsView } from './record-views';
 import type { RingView, TransferView } from './ring-views';
 import type { StorageView } from './storage-views';
 import type { TrafficView } from './traffic-views';
-import type { HintsView, VersionsView } from './version-views';
+import type { HintsView, VersionNumbers, VersionsView } from './version-views';
 
 export type * from './exchange-views';
 export type * from './load-views';
@@ -78,6 +78,8 @@ export interface ClusterInfoView {
   readonly numbers: ReadonlyMap<NodeId, number>;
   /** The key prefixes of the loads that were not fully traced. The views may not show where such a key is stored. */
   readonly untracedPrefixes: readonly string[];
+  /** Set for a replay whose versions take their labels from the original run. */
+  readonly versionNumbers?: VersionNumbers;
 }
 
 export interface NodeView {

@@ -1,5 +1,6 @@
 import { versionColourIndex } from '#laboratory/format/version-colours.ts';
 import { versionId } from '#simulator/trace/events/causality.ts';
+import { nextVersionLabel } from '#simulator/trace/facts/version-numbers.ts';
 import { versionLabel } from '#simulator/trace/text/version-label.ts';
 import type { ClusterView, RequestView } from '#simulator/trace/views/views.ts';
 
@@ -69,7 +70,10 @@ export function putChip(view: ClusterView, put: RequestView, characters?: number
     (other) => other.key === put.key && other.op !== 'get' && other.outcome === 'running' && other.minted === undefined,
   );
   const place = unstored.findIndex(({ request }) => request === put.request);
-  return { text, colour: place < 0 ? undefined : versionColourIndex(`D${(key?.seen ?? 0) + place + 1}`) };
+  if (place < 0) return { text, colour: undefined };
+
+  const before = { key: put.key, seen: (key?.seen ?? 0) + place, versions: key?.versions ?? new Map() };
+  return { text, colour: versionColourIndex(nextVersionLabel(view.cluster, before, put)) };
 }
 
 export const chipsText = (chips: readonly Chip[]): string => chips.map(({ text }) => text).join(' | ');
