@@ -133,7 +133,8 @@ function valuesText(values: Values, key: string, view: ClusterView): string {
   return values.length === 1 ? listed.join() : `${countText(values.length, 'sibling')}:\n${listed.join('\n')}`;
 }
 
-function signatureOf(values: Values): string {
+/** Equal for the same values in any order. */
+export function signatureOf(values: Values): string {
   if (values.every((value) => value === undefined)) return '';
   return values
     .map((value) => value?.digest ?? 'deleted')

@@ -1,4 +1,4 @@
-// Replays a run's commands on another cluster, for Compare and for the experiments of Why?.
+// Replays a run's commands on another cluster, for Compare, What if and the experiments of Why?.
 import { addTime, type LabTime, type MessageId, type RequestId, usFromMs } from '#base/ids.ts';
 import { LabError } from '#base/lab-error.ts';
 import { type Steps, wait } from '#base/maybe-promise.ts';
@@ -7,6 +7,9 @@ import type { ClusterRun } from '../../cluster/conductor/run/cluster-run';
 import { openReplayedCluster } from '../../lab/runs/replayed-cluster';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
+import { isRepairPending, MAX_REPAIR_US } from '../../trace/facts/pending-repair';
+import { hasTraffic, requestsUnderWay } from '../../trace/facts/request-progress';
+import type { ClusterView } from '../../trace/views/views';
 
 /**
  * A request is closed once its slowest replica has responded or timed out. `ended` is for a load, and `performed`
@@ -25,6 +28,16 @@ export interface Order {
   readonly awaited: readonly (readonly Milestone[])[];
   /** The route of each message that the user dropped or delayed. It has another id in another run. */
   readonly routes: ReadonlyMap<MessageId, string>;
+  /** The indexes of the commands that found no repair pending. It needs the option `settlesIn`. */
+  readonly afterRepair?: ReadonlySet<number>;
+}
+
+interface PlayerOptions {
+  /**
+   * Returns the present view of the player's cluster. With it, commands also keep their order relative to repairs, and
+   * `finishRequests` has an effect.
+   */
+  readonly settlesIn?: (() => ClusterView) | undefined;
 }
 
 interface InOrderOptions {
@@ -44,6 +57,9 @@ const MAX_TIMEOUTS = 4;
 /** A repair has no deadline of its own, because its length depends on the data. */
 const MAX_OPERATION_MS = 600_000;
 
+/** How often a wait looks at the cluster's view. */
+const SETTLING_STEP_US = 20_000;
+
 const never = (): boolean => false;
 
 /** Plays once, with one of two kinds of timing: `playAsRecorded` or `playInOrder`. */
@@ -54,11 +70,12 @@ export class Player {
     private readonly run: Run,
     readonly cluster: ClusterRun,
     private readonly onWindow: (events: readonly LabEvent[]) => void,
+    private readonly options: PlayerOptions,
   ) {}
 
   /** `onWindow` receives the events of each scheduling window. REQUIRES: `prepareReplay` has finished. */
-  static *open(run: Run, onWindow: (events: readonly LabEvent[]) => void): Steps<Player> {
-    return new Player(run, yield* openReplayedCluster(run), onWindow);
+  static *open(run: Run, onWindow: (events: readonly LabEvent[]) => void, options: PlayerOptions = {}): Steps<Player> {
+    return new Player(run, yield* openReplayedCluster(run), onWindow, options);
   }
 
   /** The run so far, which gives the same results on any lab. */
@@ -74,11 +91,16 @@ export class Player {
     if (touched.size > 0) this.onMessage = (id, route) => touched.has(id) && routes.set(id, route);
 
     const awaited: Milestone[][] = [];
+    const afterRepair = new Set<number>();
     let pending: Milestone[] = [];
     for (const [i, { at, command }] of run.commands.entries()) {
       if (at >= endOfRun(run)) break;
       yield* this.runUntil(at, isOver);
       if (cluster.now < at) break;
+
+      // The commands of one instant, such as those that restart several nodes, stay together.
+      const view = at === run.commands[i - 1]?.at ? undefined : this.options.settlesIn?.();
+      if (view !== undefined && !isRepairPending(view, at)) afterRepair.add(i);
 
       const client = command.kind === 'Request' && !command.meanwhile ? command.request.client : undefined;
       const isAwaited = (each: Milestone) => this.hasReached(each) || (client !== undefined && each.client === client);
@@ -89,14 +111,14 @@ export class Player {
 
     yield* this.runUntil(endOfRun(run), isOver);
     awaited.push(pending.filter((each) => this.hasReached(each)));
-    return { run: this.played, awaited, routes };
+    return { run: this.played, awaited, routes, afterRepair };
   }
 
   /**
    * A command that followed a request waits for it, and delays the later commands. REQUIRES: the player was opened
    * without commands.
    */
-  *playInOrder({ run, awaited, routes }: Order, options: InOrderOptions): Steps<void> {
+  *playInOrder({ run, awaited, routes, afterRepair }: Order, options: InOrderOptions): Steps<void> {
     const { cluster } = this;
     const { adapt, onCommand, isOver = never, waitUntil = (at) => this.runUntil(at, isOver) } = options;
     const sent = new Map<string | undefined, MessageId>();
@@ -109,6 +131,7 @@ export class Player {
       if (isOver()) break;
 
       yield* this.awaitMilestones(awaited[i] ?? [], run);
+      if (afterRepair?.has(i)) yield* this.runWhile(isRepairPending, MAX_REPAIR_US);
       delayUs = cluster.now - at;
 
       try {
@@ -127,6 +150,12 @@ export class Player {
     yield* this.runUntil(addTime(cluster.now, 1));
   }
 
+  /** Runs on until the requests are over, with their hints and read repairs. Traffic is never over, so it stops here. */
+  *finishRequests(): Steps<void> {
+    const isBusy = (view: ClusterView, now: LabTime) => !hasTraffic(view) && requestsUnderWay(view, now).length > 0;
+    yield* this.runWhile(isBusy, usFromMs(MAX_TIMEOUTS * this.run.settings.requestTimeoutMs));
+  }
+
   *runUntil(limit: LabTime, isDone = never): Steps<void> {
     for (let hasMore = true; hasMore && !isDone();) {
       hasMore = yield* wait(this.cluster.advance(limit));
@@ -138,6 +167,13 @@ export class Player {
         if (event.kind === 'MessageSent')
           this.onMessage?.(event.id, [event.node, event.to, event.type, event.request, event.key].join());
     }
+  }
+
+  private *runWhile(holds: (view: ClusterView, now: LabTime) => boolean, maxUs: number): Steps<void> {
+    const { cluster, options } = this;
+    const limit = addTime(cluster.now, maxUs);
+    while (options.settlesIn !== undefined && cluster.now < limit && holds(options.settlesIn(), cluster.now))
+      yield* this.runUntil(addTime(cluster.now, Math.min(SETTLING_STEP_US, limit - cluster.now)));
   }
 
   private hasReached({ request, stage }: Milestone): boolean {

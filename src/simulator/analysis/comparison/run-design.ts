@@ -27,7 +27,7 @@ import { checkDesign, isSame } from './designs';
 import type { Limit } from './limit-schema';
 import { checkLimit, type RunFigures } from './limits';
 import { type Action, type Outcomes, outcomesOf } from './outcomes';
-import { Player } from './player';
+import { type Order, Player } from './player';
 
 export interface Measurement extends RunFigures {
   /** Each command that this design could not apply, with the reason. */
@@ -55,6 +55,8 @@ interface Trial {
   readonly settings: Settings;
   readonly seed: number;
   readonly onEvents: (events: readonly LabEvent[]) => void;
+  /** Whether the player also waits for repairs and for the end of the last requests. */
+  readonly settles?: boolean;
 }
 
 interface Played {
@@ -174,7 +176,9 @@ async function playScript({ steps }: Script, { design, settings, seed, onEvents 
   }
 }
 
-function* playRun(run: Run, timing: Timing, { design, settings, seed, onEvents }: Trial): Steps<Played> {
+/** `timing` may be the run's order, if that is already known. REQUIRES: `prepareReplay` has finished. */
+export function* playRun(run: Run, timing: Timing | Order, trial: Trial): Steps<Played> {
+  const { design, settings, seed, onEvents, settles } = trial;
   if (run.sessions !== undefined && !isSame(placementOf(settings), placementOf(run.settings)))
     throw new LabError('bad-config', 'This run begins with data on its disks, so its nodes and ring cannot change.');
 
@@ -190,15 +194,17 @@ function* playRun(run: Run, timing: Timing, { design, settings, seed, onEvents }
 
   const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: MAX_EVENTS });
   const commands = timing === 'recorded' ? actions.flatMap(({ logged }) => logged ?? []) : [];
-  const player = yield* Player.open({ ...run, settings, seed, commands }, (events) => {
+  const onWindow = (events: readonly LabEvent[]) => {
     trace.append(events);
     onEvents(events);
-  });
+  };
+  const settlesIn = settles ? () => trace.latest() : undefined;
+  const player = yield* Player.open({ ...run, settings, seed, commands }, onWindow, { settlesIn });
 
   if (timing === 'recorded') yield* player.playAsRecorded();
   else {
-    const original = yield* Player.open(run, () => undefined);
-    yield* player.playInOrder(yield* original.playAsRecorded(), {
+    const order = timing === 'ordered' ? yield* (yield* Player.open(run, () => undefined)).playAsRecorded() : timing;
+    yield* player.playInOrder(order, {
       adapt: (_, i) => actions[i]?.logged?.command,
       onCommand(i, result) {
         const { text = '' } = actions[i] ?? {};
@@ -207,7 +213,8 @@ function* playRun(run: Run, timing: Timing, { design, settings, seed, onEvents }
     });
   }
 
-  const overtimeMs = hasLoad(run) ? 0 : MAX_OVERTIME_MS;
+  yield* player.finishRequests();
+  const overtimeMs = settles || hasLoad(run) ? 0 : MAX_OVERTIME_MS;
   for (let ms = 0; ms < overtimeMs && trace.latest().traffic.open.size > 0; ms += OVERTIME_STEP_MS)
     yield* player.runUntil(addTime(player.cluster.now, usFromMs(OVERTIME_STEP_MS)));
   return { run: player.played, trace, actions };

@@ -148,7 +148,8 @@ export class DesignPool<Api extends WorkerApi> {
   }
 }
 
+export const createDesignWorker = (): Worker =>
+  new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' });
+
 /** Its results outlast a page, so that returning to it runs nothing again. */
-export const designPool = new DesignPool<DesignWorker>(
-  () => new Worker(new URL('./design.worker.ts', import.meta.url), { type: 'module', name: 'design' }),
-);
+export const designPool = new DesignPool<DesignWorker>(createDesignWorker);
