@@ -182,16 +182,20 @@ test.describe(() => {
       const writing = lab.client('phone').put('cart:alice', 'new');
       await lab.runFor(1000);
       await writing;
+      await Promise.all([lab.get('cart:alice', { via: 'n3' }), lab.runFor(10)]);
       await lab.start('n3');
       const reading = lab.get('cart:alice', { via: 'n3', r: 1 });
       await lab.runFor(500);
       await reading;
     });
-    const work = ['cart', 'Kill', 'cart:alice', 'Start', 'cart:alice'];
+    const work = ['cart', 'Kill', 'cart:alice', 'cart:alice', 'Start', 'cart:alice'];
     expect(await commandsOf(page)).toEqual(work);
     expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
 
-    await operations(page).last().getByRole('button', { name: /^Why/ }).click();
+    // The remedy for the get that went to a node that was down is no setting, so it opens a run.
+    const rejected = operations(page).nth(-2);
+    await rejected.getByRole('button').first().click();
+    await rejected.getByRole('button', { name: /^Why/ }).click();
     await page
       .getByRole('button', { name: /^Watch/ })
       .first()

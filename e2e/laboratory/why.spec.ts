@@ -72,9 +72,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(answer(page)).toBeHidden();
 });
 
-test('a remedy has its rule, plays from its first difference, and is the second design in Compare', async ({
-  page,
-}) => {
+test('a remedy has its rule, opens in What if, and is the second design in Compare', async ({ page }) => {
   await openQuiet(page, { ...NO_REPAIR, r: 1, w: 1 });
   await inPage(page, async (lab) => {
     await lab.partition([['n3']]);
@@ -88,10 +86,11 @@ test('a remedy has its rule, plays from its first difference, and is the second 
   await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
   await page.keyboard.press('Escape');
 
-  await answer(page).getByRole('button', { name: 'Watch: R=2 and W=2' }).click();
-  await expect(page.getByLabel('Name of this run')).toHaveValue('Experiment: R=2 and W=2');
-  await expect(page.locator('[data-caption]')).toContainText(/phone.*window/);
-  await page.getByRole('button', { name: 'Back to the answer' }).click();
+  await answer(page).getByRole('button', { name: 'Try in What if' }).click();
+  await expect(page.getByRole('button', { name: 'What if…' })).toHaveText('What if: R = 2, W = 2');
+  await expect(page.locator('[data-caption]')).toContainText('laptop’s get is rejected');
+  await page.getByRole('button', { name: 'Close What if' }).click();
+  await operations(page).last().getByRole('button', WHY).click();
 
   await expect(answer(page).locator('[data-experiments=finished]')).toBeVisible();
   await answer(page).getByRole('button', { name: 'Try in Compare' }).click();
@@ -162,9 +161,7 @@ test('a low window shows the cause, the remedy and its price at once, and has ro
   await expect(answer(page).locator('[data-experiments=finished] dt')).toHaveText(['Cause', 'Remedy', 'Price']);
   await expect(answer(page).locator('dl')).toBeInViewport({ ratio: 0.99 });
 
-  await answer(page)
-    .getByRole('button', { name: /^Watch/ })
-    .click();
-  await expect(page.getByRole('region', { name: 'Run', exact: true }).getByText('Simulation')).toBeInViewport();
+  await answer(page).getByRole('button', { name: 'Try in What if' }).click();
+  await expect(page.locator('[data-caption=what-if]')).toBeInViewport();
   await expect(page.locator('[data-ring] [data-card]')).toHaveCount(3);
 });

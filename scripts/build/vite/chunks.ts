@@ -30,6 +30,7 @@ const ON_DEMAND = [
   'src/debugger/page/conflict-import.ts',
   'src/debugger/page/open-siblings.ts',
   'src/laboratory/compare',
+  'src/laboratory/what-if',
   'src/app/page/embed',
   'src/course/page/coding',
   'src/course/page/problems',

@@ -20,7 +20,8 @@ import { LabPage } from '#laboratory/page/lab-page.tsx';
 import { useAppearance } from '#laboratory/page/use-appearance.ts';
 import { useAwaitsLinkedRun } from '#laboratory/playback/rerun-playback.ts';
 import { useHeldClock } from '#laboratory/playback/store.ts';
-import { labOf, useRuns } from '#laboratory/state/runs.ts';
+import { useRuns } from '#laboratory/state/runs.ts';
+import { useDisplayedLab } from '#laboratory/state/what-if.ts';
 import { ReplayProgress } from '#laboratory/top-bar/replay-progress.tsx';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
@@ -42,7 +43,7 @@ export function App() {
   const awaitsRun = useAwaitsLinkedRun();
   const isCluster = route.is !== 'page' && startingPage === undefined && !awaitsRun;
 
-  const lab = useRuns(({ shown }) => labOf(shown));
+  const lab = useDisplayedLab();
   const rewinds = useRuns((runs) => runs.rewinds);
 
   // The user's cluster is hidden while an activity starts, and playing on would slow that start down.

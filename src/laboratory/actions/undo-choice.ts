@@ -9,6 +9,7 @@ import { actionText, queuedActions } from '../playback/queue';
 import { playbackOf } from '../playback/store';
 import { actionBefore, classEndOf, isBefore, type PastAction, undoneAction } from '../state/action-history';
 import { shownRun, useRuns } from '../state/runs';
+import { ownLabOf } from '../state/what-if';
 
 export const UNDO_TOAST = 'undo';
 export const REWINDING = 'Undo is replaying the run. Try again when it has finished.';
@@ -34,7 +35,8 @@ type UndoChoice = { readonly action: PastAction } | { readonly whyNot: string };
  * Returns the action that Undo would take back, leaving queued ones aside. A lab that `isClosing` for an Undo has not
  * stopped. REQUIRES: the lab is displayed.
  */
-export function chooseUndo(lab: ObservableLab, isClosing = false): UndoChoice {
+export function chooseUndo(displayed: ObservableLab, isClosing = false): UndoChoice {
+  const lab = ownLabOf(displayed);
   const { phase } = lab.status();
   const { activity, rest } = shownRun(useRuns.getState()) ?? {};
   if (useGuidance.getState().hasGuests) return { whyNot: DURING_CLASS };
@@ -66,5 +68,5 @@ export function queuedActionText(lab: ObservableLab, { queue } = playbackOf(lab)
 }
 
 export function redoLabel(lab: ObservableLab): string | undefined {
-  return useGuidance.getState().hasGuests ? undefined : undoneAction(lab)?.action.label;
+  return useGuidance.getState().hasGuests ? undefined : undoneAction(ownLabOf(lab))?.action.label;
 }

@@ -20,6 +20,7 @@ import { setKey } from '../state/selected-key';
 import type { StepMode } from '../state/step-modes';
 import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../state/ui-store';
 import { valueBoxOf } from '../state/value-box';
+import { openWhatIfPanel } from '../state/what-if';
 import { nodeItems } from './node-items';
 import { keysForSearch, type PaletteContext } from './palette-item';
 
@@ -133,6 +134,9 @@ function clusterItems({ view, actions, canAct, tools, links }: PaletteContext): 
       run: () => openDialog('new-cluster'),
     },
     ...tools,
+    ...(useScreen.getState().shows['what-if']
+      ? [{ label: 'What if…', words: ['settings', 'replay', 'hinted handoff'], run: openWhatIfPanel }]
+      : []),
     { label: 'Compare placement strategies', isCommon: true, run: () => openDialog('placement') },
     { label: 'All settings of this cluster', isCommon: true, run: () => openDialog('settings') },
     {
@@ -147,6 +151,8 @@ function clusterItems({ view, actions, canAct, tools, links }: PaletteContext): 
 }
 
 function messageItems({ view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+  if (!useScreen.getState().shows['operator-commands']) return [];
+
   const { selectedMessage } = useUiStore.getState();
   const message = selectedMessage === undefined ? undefined : view.messages.inFlight.get(selectedMessage);
   if (message === undefined) return [];

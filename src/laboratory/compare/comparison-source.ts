@@ -54,7 +54,7 @@ export function comparisonOfFile(text: string): Comparison {
 }
 
 /** Puts a second design beside the scenario's own: by default, one that contrasts with it. */
-function comparisonOf(scenario: Scenario, second = contrastingDesign(scenario)): Comparison {
+export function comparisonOf(scenario: Scenario, second = contrastingDesign(scenario)): Comparison {
   const isHandMade = !('steps' in scenario || hasLoad(scenario));
   return { scenario, designs: [{}, second], ...(isHandMade && { timing: 'ordered' }) };
 }

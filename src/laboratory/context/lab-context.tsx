@@ -2,11 +2,13 @@
 
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabStatus, ObservableLab } from '#simulator/lab/api/lab-api.ts';
-import { type Actions, createActions } from '../actions/actions';
+import { type ActionSlots, type Actions, createActions } from '../actions/actions';
+import { otherEndingActions } from '../actions/other-ending-actions';
 import { driveReplay } from '../playback/replay';
 import { playbackOf } from '../playback/store';
 import { type ShownView, ViewSource } from '../playback/view-source';
 import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
+import { endingOfLab } from '../state/what-if';
 import { useScreenSlots } from './screen-slots';
 
 interface LabContextValue {
@@ -31,7 +33,7 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
     () => ({
       lab,
       source: new ViewSource(lab, leader),
-      actions: createActions(lab, slots),
+      actions: actionsFor(lab, slots),
       guaranteeMonitor: new GuaranteeMonitor(lab),
     }),
     [lab, leader, slots],
@@ -40,6 +42,11 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
   useEffect(() => (leader === undefined ? driveReplay(lab, playbackOf(lab)) : undefined), [lab, leader]);
   useEffect(() => (leader === undefined ? parts.guaranteeMonitor.connect() : undefined), [parts, leader]);
   return <LabContext value={parts}>{children}</LabContext>;
+}
+
+function actionsFor(lab: ObservableLab, slots: ActionSlots): Actions {
+  const ending = endingOfLab(lab);
+  return ending === undefined ? createActions(lab, slots) : otherEndingActions(ending, slots);
 }
 
 function useLabContext(): LabContextValue {

@@ -8,6 +8,7 @@ import { playbackOf } from '../playback/store';
 import type { ViewSource } from '../playback/view-source';
 import { useScreen } from '../screen/use-screen';
 import { useUiStore } from '../state/ui-store';
+import { useWhatIf } from '../state/what-if';
 import { useViewSource } from './lab-context';
 
 /** A slide's picture has its own subject, whatever the user has chosen on the page. */
@@ -16,6 +17,7 @@ export const SlideSubject = createContext<Subject | undefined>(undefined);
 export function currentChoices(step = useScreen.getState().guide?.choice): Choices {
   const ui = useUiStore.getState();
   const { shows } = useScreen.getState();
+  const { mode } = useWhatIf.getState();
   // A key that nobody has chosen is only the form's offer. A step without a key draws none, if its picture can do without.
   const isOffered = step === undefined ? shows.requests && shows['user-text'] : step.needsKey;
 
@@ -26,6 +28,7 @@ export function currentChoices(step = useScreen.getState().guide?.choice): Choic
     stage: ui.stage,
     keptFigure: ui.keptFigure,
     heldFigure: ui.heldFigures[0],
+    kept: mode.is === 'other' && ui.viewPosition === 'live' ? mode.kept : undefined,
     isSharing: ui.dialog === 'share',
     isExplaining: (ui.question ?? ui.explained ?? ui.watched) !== undefined,
     step,

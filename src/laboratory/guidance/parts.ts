@@ -73,12 +73,19 @@ export type FramePart =
   | 'history-label'
   | 'player'
   | 'plain-player'
+  | 'ending-switch'
+  | 'other-ending'
+  | 'settings-chip'
   | 'narration';
 
 export type ControlPart =
   | OptionalControl
   | 'secondary-controls'
   | 'settings'
+  | 'what-if'
+  | 'what-if-button'
+  | 'operator-commands'
+  | 'resolve'
   | 'quorum-steppers'
   | 'quorum-fields'
   | 'quorum-summary'

@@ -15,6 +15,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['p'], does: 'Make a partition: cut some nodes off from the others' },
   { keys: ['w'], does: 'Focus the client form to write or read a key' },
   { keys: ['u'], does: 'Undo the last action (also Ctrl Z; Ctrl Shift Z redoes it)' },
+  { keys: ['i'], does: 'Open What if, or flip between it and your cluster' },
   { keys: ['b'], does: 'Branch from the playhead position' },
   { keys: ['Ctrl', 'Enter'], does: 'Put the key and value in the client form' },
   { keys: ['Ctrl', 'K'], does: 'Open the command palette (⌘K on a Mac)' },

@@ -3,7 +3,8 @@
 import { useEffect } from 'react';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import type { Actions } from '../actions/actions';
-import { toast } from '../browser/toast';
+import { withChunkRetry } from '../browser/chunk-retry';
+import { showError, toast } from '../browser/toast';
 import { useActions, useLab } from '../context/lab-context';
 import { currentNodes } from '../context/nodes';
 import { type ScreenSlots, useScreenSlots } from '../context/screen-slots';
@@ -11,6 +12,7 @@ import { shownView } from '../playback/store';
 import { useScreen } from '../screen/use-screen';
 import { focusClientForm } from '../state/clients';
 import { openDialog, useUiStore } from '../state/ui-store';
+import { openWhatIfPanel, useWhatIf } from '../state/what-if';
 import { leaveField, shouldSpaceActivate } from './focus';
 import { normalizedKey } from './pressed-key';
 
@@ -106,6 +108,8 @@ function plainKeyAction(
       return () => void actions.branchHere();
     case 'u':
       return () => void actions.undoLastAction();
+    case 'i':
+      return useScreen.getState().shows['what-if'] ? flipEnding : undefined;
     case '?':
       return () => openDialog('help');
     default: {
@@ -113,6 +117,12 @@ function plainKeyAction(
       return node === undefined ? undefined : () => select({ selectedNode: node });
     }
   }
+}
+
+/** Opens What if, or flips between its endings once it has one. */
+function flipEnding(): void {
+  if (useWhatIf.getState().mode.is === 'off') openWhatIfPanel();
+  else withChunkRetry(() => import('../what-if')).then(({ flip }) => flip(), showError);
 }
 
 /** Escape exits the first of these that is active: a text field, a product's own mode, Why?, the enlarged ring, history, the selection. */

@@ -4,7 +4,7 @@ import { useEffect, useId, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { STAGE_NAMES } from '#base/view-names.ts';
 import { onHashChange } from '../browser/address';
-import { prefetchedComponent } from '../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ErrorBoundary } from '../components/error-boundary';
@@ -23,6 +23,7 @@ import { historyOf, useUndoState } from '../state/action-history';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { dialogFromUrl } from '../state/view-history';
+import { useWhatIf } from '../state/what-if';
 import { StatusBanner } from '../top-bar/status-banner';
 import { TopBar } from '../top-bar/top-bar';
 import { AccessibleNodeList } from '../views/network/nodes/accessible-node-list';
@@ -30,6 +31,7 @@ import { LazyDialogs } from './lazy-dialogs';
 
 const PlainRunStrip = prefetchedComponent(async () => (await import('../top-bar/run-strip')).RunStrip);
 const StoryAnnouncer = prefetchedComponent(async () => (await import('../story/story-announcer')).StoryAnnouncer);
+const WhatIfPanel = lazyComponent(async () => (await import('../what-if')).WhatIfPanel);
 
 export function LabPage() {
   useRemovePlaceholder();
@@ -46,10 +48,12 @@ export function LabPage() {
   const shows = useScreen(useShallow((screen) => screen.shows));
   const { Layout, GuideBar, RunStrip = PlainRunStrip, Banner, Arrival } = useScreenSlots();
   const isSlotLayout = layout === 'lesson' || layout === 'practice' || layout === 'exercise';
+  // Without a side column, the panel is a sheet over the bottom of the page.
+  const hasWhatIfSheet = useWhatIf((state) => state.isPanelOpen) && shows['story-tab'];
   useLargeType(hasLargeType);
 
   return (
-    <div className="flex h-full flex-col">
+    <div className={`flex h-full flex-col ${shows['other-ending'] ? 'other-ending-page' : ''}`}>
       <ErrorBoundary name="The list of nodes" look="bar">
         <AccessibleNodeList />
       </ErrorBoundary>
@@ -60,6 +64,9 @@ export function LabPage() {
         <StatusBanner canShare />
       </ErrorBoundary>
       {Banner && <Banner />}
+      <ErrorBoundary name="What if" look="bar">
+        {hasWhatIfSheet && <WhatIfPanel isSheet />}
+      </ErrorBoundary>
       <main className="min-h-0 flex-1" tabIndex={-1}>
         {Arrival && <Arrival />}
         {/* The id keeps this block in the accessibility tree. Without one, Orca leaves the focus for any tab that appears. */}

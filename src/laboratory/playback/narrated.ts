@@ -61,7 +61,11 @@ export function narrated(narrative: Narrative, choices: Choices, view: ClusterVi
     stage,
     keptFigure,
     /** The figure that is open in the Overview unless the user keeps another. */
-    figure: step?.figure ?? choices.heldFigure ?? figureOf(narrative, showsKey ? key : undefined, view),
+    figure:
+      step?.figure ??
+      choices.heldFigure ??
+      choices.kept?.figure ??
+      figureOf(narrative, showsKey ? key : undefined, view),
   };
 }
 
@@ -137,6 +141,7 @@ export function partsOnDisplay(narrative: Narrative, choices: Choices): Subject 
   const caption = pictured(narrative);
   if (story?.following === undefined) return {};
   if (choice.pinned !== undefined) return choice.pinned.subject;
+  if (choices.kept !== undefined) return choices.kept.subject;
   if (caption === undefined) return {};
 
   const recorded = recordedViewOf(narrative);

@@ -11,6 +11,7 @@ import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { CaptionedBeat } from '#simulator/trace/story/captioned-beat.ts';
 import type { StepChoice } from '../guidance/guidance';
 import type { ViewPosition } from '../state/ui-store';
+import type { KeptPicture } from '../state/what-if';
 
 /** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */
 export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair'> & {
@@ -161,6 +162,7 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'> {
   readonly keptFigure?: Mechanism | undefined;
   /** The figure that was open when the pointer or the focus entered it. */
   readonly heldFigure?: Mechanism | undefined;
+  readonly kept?: KeptPicture | undefined;
   readonly isSharing?: boolean;
   /** Why?, the ownership panel or a watched request decides the picture. */
   readonly isExplaining?: boolean;

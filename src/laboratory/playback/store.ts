@@ -9,8 +9,9 @@ import { onWatchedElsewhere } from '#simulator/lab/tabs/relay.ts';
 import { showError } from '../browser/toast';
 import { useGuidance } from '../guidance/guidance';
 import { useLoadingPictures } from '../state/loading-pictures';
-import { labOf, useRuns } from '../state/runs';
+import { useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
+import { displayedLab, endingIn, useWhatIf } from '../state/what-if';
 import { PlaybackRunner } from './effects';
 import { type OpenStage, recordedViewOf, viewOf } from './narrated';
 import type { FeatureHold, Page, Playback } from './playback';
@@ -24,8 +25,6 @@ const INPUT_INTERVAL_MS = 1000;
 const HAS_DOCUMENT = typeof document !== 'undefined';
 
 const runners = new WeakMap<ObservableLab, PlaybackRunner>();
-
-const displayedLab = (): ObservableLab | undefined => labOf(useRuns.getState().shown);
 
 /** Returns the view on display. In a shared run, it can differ from the one in the UI store. */
 export function shownView(): Required<OpenStage> {
@@ -99,7 +98,7 @@ export function useHeldClock(lab: ObservableLab | undefined, reason: FeatureHold
 
 function onPageChange(): void {
   const { mainLab, runs } = useRuns.getState();
-  for (const lab of [mainLab, ...runs.map((run) => run.lab)])
+  for (const lab of [mainLab, ...runs.map((run) => run.lab), endingIn(useWhatIf.getState())?.lab])
     if (lab !== undefined && !shallow(playbackOf(lab).state.page, pageFor(lab)))
       playbackOf(lab).dispatch({ kind: 'Tick' });
 }
@@ -110,7 +109,7 @@ function onInput(): void {
     playbackOf(lab).dispatch({ kind: 'UserActive' });
 }
 
-for (const store of [useRuns, useUiStore, useLoadingPictures]) store.subscribe(onPageChange);
+for (const store of [useRuns, useUiStore, useLoadingPictures, useWhatIf]) store.subscribe(onPageChange);
 useGuidance.subscribe((now, before) => now.hasGuests !== before.hasGuests && onPageChange());
 onFirstProgramCall(onPageChange);
 onWatchedElsewhere((lab) => playbackOf(lab).dispatch({ kind: 'UserActive' }));

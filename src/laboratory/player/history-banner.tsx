@@ -24,6 +24,7 @@ function HistoryBannerContent() {
   const isTruncated = trace.eventAt(firstIndex)?.kind !== 'LabOpened';
   const { now } = useStatus();
   const { backToNow, branchHere } = useActions();
+  const canBranch = useShows('operator-commands');
   useEffect(() => {
     toast.dismiss(REQUEST_TOAST); // on a phone the toast would cover this banner
     return () => void toast.dismiss(HISTORY_TOAST);
@@ -41,9 +42,11 @@ function HistoryBannerContent() {
       <Button size="small" look="primary" onClick={backToNow}>
         Back to now
       </Button>
-      <Button size="small" title="Continue from this moment in a separate run (b)" onClick={() => void branchHere()}>
-        Branch from here
-      </Button>
+      {canBranch && (
+        <Button size="small" title="Continue from this moment in a separate run (b)" onClick={() => void branchHere()}>
+          Branch from here
+        </Button>
+      )}
     </aside>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { countOf } from '#base/text/count-of.ts';
-import { prefetchedComponent } from '../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useLab } from '../context/lab-context';
 import { useNarration } from '../context/use-narration';
 import { modeOf } from '../playback/clock';
@@ -10,6 +10,8 @@ import { useReplay } from '../playback/rerun-playback';
 import { usePlayback } from '../playback/store';
 import { RunsMenu } from '../saved-runs/runs-menu';
 import { useScreen, useShows } from '../screen/use-screen';
+import { useUiStore } from '../state/ui-store';
+import { useWhatIf } from '../state/what-if';
 import { LabClock } from './lab-clock';
 import { PlaybackControls } from './playback-controls';
 import { SpeedControl } from './speed-control';
@@ -17,6 +19,7 @@ import { SpeedControl } from './speed-control';
 const Caption = prefetchedComponent(async () => (await import('../story/caption')).Caption);
 const RecordingSummary = prefetchedComponent(async () => (await import('../sharing/recording-text')).RecordingSummary);
 const Scrubber = prefetchedComponent(async () => (await import('./scrubber')).Scrubber);
+const EndingCaption = lazyComponent(async () => (await import('../what-if')).EndingCaption);
 
 interface PlayerProps {
   /** An embed's own buttons. They share a row with the player's, below the caption. */
@@ -26,6 +29,7 @@ interface PlayerProps {
 export function Player({ controls }: PlayerProps) {
   const isPhone = useScreen(({ size }) => size === 'phone') || controls !== undefined;
   const isResting = usePlayback(useLab(), ({ clock }) => modeOf(clock) === 'rest');
+  const colours = useShows('other-ending') ? 'other-ending bg-bg' : '';
 
   const timeRow = (
     <div
@@ -46,7 +50,7 @@ export function Player({ controls }: PlayerProps) {
   return isPhone ? (
     <section
       aria-label="Player"
-      className="flex shrink-0 flex-wrap items-center gap-x-2 border-t border-line px-2 py-0.5"
+      className={`flex shrink-0 flex-wrap items-center gap-x-2 border-t border-line px-2 py-0.5 ${colours}`}
     >
       <CaptionSlot className={`h-13 basis-full low:h-11 ${controls === undefined ? 'low:basis-1/2' : ''}`} />
       <PlaybackControls compact isNarrated />
@@ -56,7 +60,7 @@ export function Player({ controls }: PlayerProps) {
   ) : (
     <section
       aria-label="Player"
-      className="@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)] items-center gap-x-4 border-t border-line px-3.5 pt-0.5"
+      className={`@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)] items-center gap-x-4 border-t border-line px-3.5 pt-0.5 ${colours}`}
     >
       <PlaybackControls compact={false} isNarrated />
       <CaptionSlot className="h-12 @max-2xl:order-first @max-2xl:col-span-full" />
@@ -88,6 +92,15 @@ function CaptionSlot({ className }: { readonly className: string }) {
   const isFirstScreen = useShows('welcome');
   const hasCaption = useNarration(({ current, steppedTo }) => (current ?? steppedTo) !== undefined);
   const { n } = useLab().config;
+  const isLive = useUiStore((ui) => ui.viewPosition === 'live');
+  const isAboutEnding = useWhatIf(({ mode, replay }) => replay?.done !== undefined || (mode.is === 'other' && isLive));
+
+  if (isAboutEnding)
+    return (
+      <div className={className}>
+        <EndingCaption />
+      </div>
+    );
 
   if (isFirstScreen && !hasCaption)
     return (

@@ -13,6 +13,7 @@ import {
   type PagePart,
 } from '../guidance/parts';
 import type { Activity } from '../state/runs';
+import type { WhatIfMode } from '../state/what-if';
 
 export type ScreenSize = 'desk' | 'tablet' | 'phone';
 
@@ -24,6 +25,10 @@ export interface Viewport {
   readonly isEmbed: boolean;
   /** Whether the user's own cluster is displayed. */
   readonly isMainRun: boolean;
+  /** Whether the displayed run can be replayed with other settings. A task's run and a read-only tab's cannot. */
+  readonly canReplay: boolean;
+  /** Whether What if has another ending, and which of the two is displayed. */
+  readonly ending: WhatIfMode['is'];
   /** Whether the displayed cluster has several datacenters. */
   readonly hasRegions: boolean;
   readonly stage: Stage;
@@ -127,7 +132,7 @@ function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[
 }
 
 function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
-  const { tour, task, pausedTour, isPresenting, isEmbed, isMainRun, isLow, size } = situation;
+  const { tour, task, pausedTour, isPresenting, isEmbed, isMainRun, isLow, size, ending } = situation;
   const isExperiment = pausedTour === 'behind-branch';
   const hasStage = situation.hasSideColumn || situation.isStageTab;
   const hasLessonLinks = layout === 'lesson' && !isPresenting;
@@ -140,7 +145,10 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     'lesson-bar': hasLessonLinks && !isLow,
     'lesson-menu': hasLessonLinks && isLow, // it has the bar's links, in the header of the lesson's card
     'fold-button': layout === 'laboratory',
-    'page-buttons': size === 'desk', // otherwise Course and Share are in the Cluster menu
+    'settings-chip': ending === 'off' || size !== 'phone', // the switch takes its room
+    'ending-switch': ending !== 'off',
+    'other-ending': ending === 'other',
+    'page-buttons': size === 'desk' && ending === 'off', // otherwise Course and Share are in the Cluster menu
     'help-menu': size !== 'phone',
     'saved-runs': !isEmbed,
     'floating-cards': size !== 'phone',
@@ -177,6 +185,9 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
   // With regions, a consistency level beside Put and Get takes the place of R and W.
   const hasQuorums = hasSettings && !isFirstScreen && !hasRegions;
   const isGuided = layout === 'lesson';
+  const hasWhatIf = offersWhatIf(situation);
+  const isOtherEnding = situation.ending === 'other';
+  const isCrowded = size === 'phone' && situation.ending !== 'off';
 
   return {
     requests: needs('requests'),
@@ -186,11 +197,15 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
     extras: needs('extras'),
     'secondary-controls': !isFirstScreen,
     settings: hasSettings,
-    'quorum-steppers': hasQuorums && (isAboutQuorums ?? !isPhoneStage) && !isRecording,
+    'what-if': hasWhatIf,
+    'what-if-button': hasWhatIf && !isFirstScreen,
+    'operator-commands': !isOtherEnding, // and the other controls that are about one message, disk or moment
+    resolve: !isOtherEnding,
+    'quorum-steppers': hasQuorums && (isAboutQuorums ?? !isPhoneStage) && !isRecording && !isOtherEnding && !isCrowded,
     'quorum-summary': hasQuorums,
     'quorum-fields': isAboutQuorums === true,
     guarantees: hasGuarantees,
-    'top-bar-guarantees': hasGuarantees && isPhoneStage && layout !== 'ring-only' && !situation.isEmbed,
+    'top-bar-guarantees': hasGuarantees && isPhoneStage && layout !== 'ring-only' && !situation.isEmbed && !isCrowded,
     'stage-guarantees': hasGuarantees && size !== 'phone',
     'client-form': !isRecording,
     'open-form': stage !== 'traffic' && !situation.isWatching,
@@ -208,6 +223,12 @@ function controlParts(situation: Situation, layout: Layout): Record<ControlPart,
     'remedy-buttons': !situation.isEmbed,
     'debug-button': !situation.isEmbed,
   };
+}
+
+function offersWhatIf(situation: Situation): boolean {
+  const { ownsRun, pausedTour, hasGuests, hidesUserText } = situation;
+  const isInCourse = ownsRun || pausedTour === 'behind-branch' || hasGuests || hidesUserText;
+  return situation.canReplay && !isInCourse && !situation.isEmbed && !situation.isRecording;
 }
 
 /** Storage has buttons for the node that it draws. So has the network, unless a low window leaves its cards no room. */

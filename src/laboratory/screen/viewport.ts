@@ -5,7 +5,9 @@ import { isRecording, useReplay } from '../playback/rerun-playback';
 import { shownView, watchRecordedView } from '../playback/store';
 import { datacenterNames } from '../selectors/datacenters';
 import { labOf, MAIN_RUN, useRuns } from '../state/runs';
+import { showsTask } from '../state/task-runs';
 import { useUiStore } from '../state/ui-store';
+import { useWhatIf } from '../state/what-if';
 import type { ScreenSize, Viewport } from './screen';
 
 /** Undefined in Node, where tests import the views. */
@@ -36,6 +38,8 @@ export function readViewport(): Viewport {
     isLow: LOW?.matches === true && !IS_EMBED, // an embed has its own layout
     isEmbed: IS_EMBED,
     isMainRun: runs.shown === MAIN_RUN,
+    canReplay: labOf(runs.shown)?.narrate !== undefined && !showsTask(runs),
+    ending: useWhatIf.getState().mode.is,
     hasRegions: datacenterNames(labOf(runs.shown)?.config ?? {}).length > 1,
     stage: shownView().stage,
     isStageTab: ui.phoneTab === 'ring',
@@ -49,7 +53,7 @@ export function readViewport(): Viewport {
 
 /** Calls `listener` whenever the viewport may have changed, until the page closes. */
 export function watchViewport(listener: () => void): void {
-  for (const store of [useUiStore, useRuns, useReplay]) store.subscribe(listener);
+  for (const store of [useUiStore, useRuns, useReplay, useWhatIf]) store.subscribe(listener);
   watchRecordedView(listener);
   for (const query of [LOW, ...Object.values(DEFAULT_BREAKPOINTS), ...Object.values(PROJECTOR_BREAKPOINTS)])
     query?.addEventListener('change', listener);

@@ -8,6 +8,7 @@ import { useShows } from '../screen/use-screen';
 import { datacenterNames } from '../selectors/datacenters';
 import { MAIN_RUN, useRuns } from '../state/runs';
 import { openDialog } from '../state/ui-store';
+import { ownLabOf } from '../state/what-if';
 
 /** With `hasSteppers`, the chip ends with N and omits R and W, because the steppers follow it. */
 export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: boolean }) {
@@ -18,7 +19,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const hasMode = useShows('mode');
   const regions = datacenterNames(lab.config).length;
   const isSimplified = !useShows('quorum-summary');
-  const isSimulation = isMainRun && lab.executor === 'in-process';
+  const isSimulation = isMainRun && ownLabOf(lab).executor === 'in-process';
   const isLastWriteWins = lab.config.conflicts === 'last-write-wins' && lab.config.consistency !== 'cp';
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;

@@ -13,6 +13,7 @@ import { useLab } from '../context/lab-context';
 import { useShows } from '../screen/use-screen';
 import { datacenterNames } from '../selectors/datacenters';
 import { openDialog } from '../state/ui-store';
+import { openWhatIfPanel } from '../state/what-if';
 import { keyTokensText } from './cluster-form';
 import { describeSetting, settingValue, valueText } from './setting';
 import { NODE_COUNT, settingGroupsFor } from './settings-catalogue';
@@ -30,6 +31,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
 
 function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
+  const hasWhatIf = useShows('what-if');
   const copySettingsJson = async () => {
     if (await copyText(JSON.stringify({ config: lab.config, seed: lab.seed }, undefined, 2))) {
       toast('Config and seed copied to the clipboard.');
@@ -55,7 +57,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
     <DialogFrame
       wide
       title="Settings of this cluster"
-      description="Settings are fixed when a cluster is created. To change them, create a new cluster."
+      description={`Settings are fixed when a cluster is created. ${hasWhatIf ? 'What if replays your actions with other settings.' : 'To change them, create a new cluster.'}`}
       readOnly
       onClose={onClose}
       footer={
@@ -65,9 +67,14 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
           </span>
           <Button onClick={() => openDialog('what-if')}>Quorum calculator…</Button>
           <Button onClick={() => void copySettingsJson()}>Copy as JSON</Button>
-          <Button look="primary" onClick={() => openDialog('new-cluster')}>
+          <Button look={hasWhatIf ? 'plain' : 'primary'} onClick={() => openDialog('new-cluster')}>
             New cluster…
           </Button>
+          {hasWhatIf && (
+            <Button look="primary" onClick={openWhatIfPanel}>
+              What if…
+            </Button>
+          )}
         </>
       }
     >

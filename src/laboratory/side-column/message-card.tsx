@@ -10,6 +10,7 @@ import { useActions, useView } from '../context/lab-context';
 import { useCanAct } from '../context/page-context';
 import { clockText, durationText } from '../format/numbers';
 import { MessagesButton } from '../request-details/messages-button';
+import { useShows } from '../screen/use-screen';
 import { selectRequest } from '../state/select-request';
 import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
@@ -60,6 +61,8 @@ export function MessageCard() {
 function MessageActionButtons({ id }: { readonly id: MessageId }) {
   const { meddle } = useActions();
   const canAct = useCanAct();
+  if (!useShows('operator-commands')) return null;
+
   return (
     <p className="mt-2 flex flex-wrap gap-1.5">
       {MESSAGE_ACTIONS.map(([label, fate]) => (

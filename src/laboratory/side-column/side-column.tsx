@@ -2,7 +2,7 @@
 
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { prefetchedComponent } from '../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { ClientTabs } from '../client-panel/client-tabs';
 import { RequestForm } from '../client-panel/request-form';
 import { ErrorBoundary } from '../components/error-boundary';
@@ -12,18 +12,22 @@ import { useShows } from '../screen/use-screen';
 import { noticeSlotRef, storyRef } from '../state/notice-area';
 import { useIsRestoring } from '../state/restoring';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../state/ui-store';
+import { useWhatIf } from '../state/what-if';
 
 const MessageCard = prefetchedComponent(async () => (await import('./message-card')).MessageCard);
 const NodeCard = prefetchedComponent(async () => (await import('./node-card')).NodeCard);
 const EventsTab = prefetchedComponent(async () => (await import('./events-tab')).EventsTab);
 const StoryList = prefetchedComponent(async () => (await import('../story/story-list')).StoryList);
+const WhatIfPanel = lazyComponent(async () => (await import('../what-if')).WhatIfPanel);
 
 const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Events' };
 
 /** `children` stay in view at the bottom of the column. */
 export function SideColumn({ children }: { readonly children?: ReactNode }) {
   const hasWelcome = useShows('welcome');
-  const hasForm = useShows('client-form');
+  const isInTab = useShows('story-tab');
+  const hasWhatIf = useWhatIf((state) => state.isPanelOpen) && !isInTab;
+  const hasForm = useShows('client-form') && !hasWhatIf;
   const isFormFolded = !useShows('open-form') && hasForm;
   const isFormWanted = useUiStore((ui) => ui.phoneTab === 'client');
   const form = (
@@ -38,6 +42,7 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
     <div className="flex h-full flex-col bg-panel">
       <ErrorBoundary name="The side column">
         <div className="flex min-h-0 flex-auto flex-col overflow-y-auto">
+          {hasWhatIf && <WhatIfPanel />}
           {isFormFolded ? (
             <details open={isFormWanted} className="shrink-0 overflow-hidden">
               <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 -outline-offset-2 hover:text-ink">

@@ -6,13 +6,16 @@ import type { QuorumLevel, QuorumOptions, Settings } from '#simulator/trace/even
 import { changeForm } from './clients';
 import { MAIN_RUN, useRuns } from './runs';
 import { useUiStore } from './ui-store';
+import { useWhatIf } from './what-if';
 import { useWorkload } from './workload';
 
 const REGION_WORKLOAD = { perSecond: 6, keys: 12 };
 
-/** The active client's own R or W, or undefined if it uses the cluster's. */
-export const useRequestLevel = (option: 'r' | 'w'): QuorumLevel | undefined =>
-  useUiStore((ui) => ui.forms.get(ui.client)?.quorum[option]);
+/** The active client's own R or W, or undefined if it uses the cluster's, as it does in a What if that replaces it. */
+export function useRequestLevel(option: 'r' | 'w'): QuorumLevel | undefined {
+  const isReplaced = useWhatIf(({ mode }) => mode.is === 'other' && mode.ending.plan.replacesQuorums);
+  return useUiStore((ui) => (isReplaced ? undefined : ui.forms.get(ui.client)?.quorum[option]));
+}
 
 /** Returns the number of replicas that `level` stands for. A datacenter level is not a number, so it gives `otherwise`. */
 export function replicaCountOf(level: QuorumLevel | undefined, n: number, otherwise: number): number {

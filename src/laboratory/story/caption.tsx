@@ -12,6 +12,7 @@ import { ReplayStatus } from '../components/replay-status';
 import { useLab, useViewSelector } from '../context/lab-context';
 import { currentNodes } from '../context/nodes';
 import { useNarration } from '../context/use-narration';
+import { CAPTION_LINE_HEIGHT, captionFontSize } from '../format/caption-size';
 import { useScreen } from '../screen/use-screen';
 import { storageNode } from '../selectors/subject';
 import { avoidedNode } from '../state/plugs';
@@ -20,19 +21,6 @@ import { setKey } from '../state/selected-key';
 import { useUiStore } from '../state/ui-store';
 import { useSubject } from '../views/common/use-subject';
 import { isDrawnIn, rulesOf, viewDrawing } from '../views/view-table';
-
-const LINE_HEIGHT = 1.2;
-/** The mean width of a character, with an allowance for the ragged ends of lines. */
-const CHARACTER_EM = 0.58;
-/** Lengths are rounded up to this step, so that similar captions have the same size. */
-const LENGTH_STEP = 12;
-
-/** Returns the largest font size at which the text fits its container, in two lines or else three. */
-function fontSizeOf({ length }: string): string {
-  const widthEm = Math.max(1, Math.ceil(length / LENGTH_STEP)) * LENGTH_STEP * CHARACTER_EM;
-  const inLines = (lines: number) => `min(${(100 * lines) / widthEm}cqw, ${100 / (lines * LINE_HEIGHT)}cqh)`;
-  return `clamp(0.75rem, max(${inLines(2)}, ${inLines(3)}), 1.1875rem)`;
-}
 
 /** The trace does not say why a client chose its node, so the page adds that to the first caption of its request. */
 function useDetourText(beat: CaptionedBeat | undefined): string {
@@ -74,8 +62,8 @@ export function Caption() {
         data-caption={event === undefined ? (sentence?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
         style={{
-          lineHeight: LINE_HEIGHT,
-          fontSize: leads && sentence ? fontSizeOf(detour + captionText(sentence)) : undefined,
+          lineHeight: CAPTION_LINE_HEIGHT,
+          fontSize: leads && sentence ? captionFontSize(detour + captionText(sentence)) : undefined,
         }}
         className={`line-clamp-3 text-balance wrap-anywhere ${leads ? 'font-semibold' : ''} ${isSmall ? 'text-xs text-ink-2' : ''}`}
       >

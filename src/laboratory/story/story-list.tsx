@@ -1,7 +1,7 @@
 // The story as a list with a line for each request, fault or repair. A click on a line shows its steps, or goes to
 // its only one.
 
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { Fragment, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '#simulator/trace/story/beat.ts';
 import { Button } from '../components/button';
 import { useLab, useQuietView } from '../context/lab-context';
@@ -13,6 +13,7 @@ import { shownIndexOf } from '../views/common/shown-index';
 import { BeatsLine } from './beats-line';
 import { RequestLine } from './request-line';
 import { storyModel } from './story-model';
+import { WhatIfMarks } from './what-if-marks';
 
 const LINES = 30;
 const NO_BEATS: readonly Beat[] = [];
@@ -31,6 +32,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
   const hasRequests = useShows('other-requests');
+  const hasMarks = useShows('ending-switch');
 
   const moment = { trace, view, index: shownIndexOf(trace, shown), caption: current };
   const { lines, currentIndex, latestIndex, last } = storyModel(moment, {
@@ -68,19 +70,25 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
         </Button>
       )}
       <ol>
+        {hasMarks && start === 0 && <WhatIfMarks line={undefined} until={lines[0]?.at ?? Number.POSITIVE_INFINITY} />}
         {lines.slice(start, last + 1 + LINES).map((line, offset) => {
           const index = start + offset;
           const currentId = index === currentIndex ? current?.id : undefined;
-          if (line.request === undefined) return <BeatsLine key={line.id} line={line} currentId={currentId} />;
           return (
-            <RequestLine
-              key={line.id}
-              request={line.request}
-              line={line}
-              currentId={currentId}
-              isLatest={index === latestIndex}
-              namesKey={keys.size > 1}
-            />
+            <Fragment key={line.id}>
+              {line.request === undefined ? (
+                <BeatsLine line={line} currentId={currentId} />
+              ) : (
+                <RequestLine
+                  request={line.request}
+                  line={line}
+                  currentId={currentId}
+                  isLatest={index === latestIndex}
+                  namesKey={keys.size > 1}
+                />
+              )}
+              {hasMarks && <WhatIfMarks line={line} until={lines[index + 1]?.at ?? Number.POSITIVE_INFINITY} />}
+            </Fragment>
           );
         })}
       </ol>
@@ -94,7 +102,13 @@ function useScrollToCurrent(moment: string) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `moment` stands for the list's content
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => {
-      for (const selector of ['[data-latest]', '[data-current]', '[aria-current=step]']) reveal(list.current, selector);
+      for (const selector of [
+        '[data-latest]',
+        '[data-current]',
+        '[data-current] + [data-difference]',
+        '[aria-current=step]',
+      ])
+        reveal(list.current, selector);
     });
     if (list.current !== null) observer.observe(list.current);
     return () => observer.disconnect();

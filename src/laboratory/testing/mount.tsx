@@ -26,10 +26,11 @@ import { PageToaster } from '../page/page-toaster';
 import { useAppearance } from '../page/use-appearance';
 import { narrated } from '../playback/narrated';
 import { playbackOf } from '../playback/store';
-import { labOf, lastKeyOf, setMainLab, useRuns } from '../state/runs';
+import { lastKeyOf, setMainLab, useRuns } from '../state/runs';
 import { setKey } from '../state/selected-key';
 import { type UiState, useUiStore } from '../state/ui-store';
 import { viewAt } from '../state/view-at';
+import { displayedLab, endingIn, useDisplayedLab, useWhatIf } from '../state/what-if';
 import { Narration } from '../story/narration';
 import { PLACEHOLDER_PRODUCT } from './placeholder-product';
 import { resetStores } from './resettable-stores';
@@ -82,7 +83,9 @@ afterEach(async () => {
   toast.dismiss();
   unmount();
   const { runs, mainLab } = useRuns.getState(); // an Undo replaces the main lab
-  await Promise.all([...runs, mainLab, ...labs.splice(0)].map((open) => open?.close()));
+  await Promise.all(
+    [...runs, mainLab, endingIn(useWhatIf.getState())?.lab, ...labs.splice(0)].map((open) => open?.close()),
+  );
 
   resetStores();
   replaceHash('');
@@ -160,7 +163,7 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
 
 function Providers({ products, children }: { readonly products: readonly Product[]; readonly children: ReactNode }) {
   const theme = useAppearance();
-  const lab = useRuns(({ shown }) => labOf(shown));
+  const lab = useDisplayedLab();
 
   return (
     <ViewControlsContext value={FEATURE_CONTROLS}>
@@ -180,7 +183,7 @@ async function nextPaint(): Promise<void> {
 }
 
 function shownLab(): ObservableLab {
-  const lab = labOf(useRuns.getState().shown);
+  const lab = displayedLab();
   assert(lab !== undefined, 'a mounted component has a lab');
   return lab;
 }

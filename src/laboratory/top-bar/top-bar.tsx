@@ -4,7 +4,7 @@ import { ChevronDown, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { useShallow } from 'zustand/shallow';
 import { parseStage, STAGE_NAMES, type Stage } from '#base/view-names.ts';
-import { prefetchedComponent } from '../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { Button } from '../components/button';
 import { IconButton } from '../components/icon-button';
 import { Logo } from '../components/logo';
@@ -19,10 +19,13 @@ import { SettingsChip } from '../settings/settings-chip';
 import { openDialog, showTab, useUiStore } from '../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 import type { ClusterMenuProps } from './cluster-menu-items';
+import { WhatIfButton } from './what-if-button';
 
 const QuorumSteppers = prefetchedComponent(
   async () => (await import('../request-quorum/quorum-steppers')).QuorumSteppers,
 );
+
+const EndingSwitch = lazyComponent(async () => (await import('../what-if')).EndingSwitch);
 
 export function TopBar({ screen }: { readonly screen: ScreenSize }) {
   const shows = useScreen(useShallow((each) => each.shows));
@@ -33,7 +36,7 @@ export function TopBar({ screen }: { readonly screen: ScreenSize }) {
 
   return (
     <header
-      className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}
+      className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'} ${shows['other-ending'] ? 'other-ending' : ''}`}
     >
       {shows['fold-button'] && <FoldButton />}
       <h1 className={isPhone && !isSimplified ? 'sr-only' : ''}>
@@ -41,10 +44,11 @@ export function TopBar({ screen }: { readonly screen: ScreenSize }) {
       </h1>
       {/* A fixed width keeps the tabs in place when the steppers appear. */}
       <div
-        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(29.5rem,33%)]' : 'flex-1'}`}
+        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(33rem,35%)]' : 'flex-1'}`}
       >
-        <SettingsChip hasSteppers={shows['quorum-steppers']} />
+        {shows['settings-chip'] && <SettingsChip hasSteppers={shows['quorum-steppers']} />}
         {shows['quorum-steppers'] && <QuorumSteppers />}
+        {shows['what-if-button'] && <WhatIfButton hasName={!isPhone} />}
         {shows['top-bar-guarantees'] && <GuaranteeSlot />}
       </div>
       <div
@@ -54,6 +58,7 @@ export function TopBar({ screen }: { readonly screen: ScreenSize }) {
       >
         {shows['view-tabs'] && <ViewTabs isPhone={isPhone} />}
       </div>
+      {shows['ending-switch'] && <EndingSwitch />}
       <ClusterMenu compact={isPhone} hasPages={!shows['page-buttons']} />
       {shows['page-buttons'] && (
         <>

@@ -17,17 +17,11 @@ import { GlossaryText } from '../components/glossary-text';
 import { useLab } from '../context/lab-context';
 import { useDesignRuns } from '../context/use-design-runs';
 import { useShows } from '../screen/use-screen';
-import { backRouteOf, isDesignRoute } from '../state/routes';
-import { type Runs, rootRunId, useRuns } from '../state/runs';
+import { useRuns } from '../state/runs';
+import { showsTask } from '../state/task-runs';
 import { QuorumTable } from './quorum-table';
 import { WhySummary } from './why-summary';
 import { WhyVersions } from './why-versions';
-
-/** A remedy would give away the answer to an exercise or a design task. */
-function showsTask({ runs, shown }: Runs): boolean {
-  const { activity, route = '' } = runs.find(({ id }) => id === rootRunId(shown)) ?? {};
-  return activity === 'exercise' || activity === 'coding' || (isDesignRoute(route) && backRouteOf(route) !== undefined);
-}
 
 const jobFor = (question: Question): Job<Findings> => ({
   id: textDigest(JSON.stringify({ ...question, run: runToJson(question.run) })),

@@ -8,8 +8,8 @@ import { GlossaryText } from '../components/glossary-text';
 import { useCanAct } from '../context/page-context';
 import { useScreen, useShows } from '../screen/use-screen';
 import { openResolveDialog } from '../state/clients';
+import { RemedyButton } from './remedy-button';
 import { RuleText } from './rule-text';
-import { WatchButton } from './watch-button';
 
 interface WhySummaryProps {
   readonly answer: Answer;
@@ -51,7 +51,7 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
         </Line>
         {remedy && (
           <Line label="Remedy" text={remedy}>
-            {experiment && <WatchButton experiment={experiment} />}{' '}
+            {findings && <RemedyButton findings={findings} />}{' '}
             {canResolve && hasButtons && (
               <Button
                 {...(!experiment && { look: 'primary' })}

@@ -13,6 +13,8 @@ const DESK: Surroundings = {
   size: 'desk',
   isLow: false,
   isEmbed: false,
+  canReplay: true,
+  ending: 'off',
   hasRegions: false,
   stage: 'ring',
   isStageTab: true,
@@ -40,6 +42,8 @@ const VARIATIONS: Readonly<Record<string, Partial<Surroundings>>> = {
   'watching a shared run': { isRecording: true },
   'on a first visit': { isUntouched: true },
   'with the students’ text hidden': { hidesStudentText: true },
+  'in a read-only tab': { canReplay: false },
+  'in the other ending of What if': { ending: 'other' },
   'while a run opens': { opening: 'laboratory' },
 };
 

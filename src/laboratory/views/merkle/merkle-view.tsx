@@ -39,7 +39,8 @@ export function MerkleView() {
   const { mode, omitted } = useDetail(NO_PARTS);
   const hasControls = useShows('view-controls');
   const isLaboratory = useShows('view-actions') && hasControls;
-  const hasActions = !usePage().watching && isLaboratory;
+  const hasCommands = useShows('operator-commands');
+  const hasActions = !usePage().watching && isLaboratory && hasCommands;
   const [chosen, choose] = useMerkleChoice(key);
   const choice = chosen ?? {};
 

@@ -127,7 +127,8 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const isOnSlide = useContext(OnSlide);
   const isInteractive = mode !== 'main-diagram' && !isOnSlide;
   const { watching } = usePage();
-  const isOperated = useShows('view-actions') && isInteractive && !watching;
+  const hasCommands = useShows('operator-commands');
+  const isOperated = useShows('view-actions') && hasCommands && isInteractive && !watching;
   // An action on a node selects it, so that the view stays on that node when the key changes.
   const stay = () => useUiStore.getState().select({ selectedNode: node });
   const operate = (verb: 'flush' | 'compact') => () => {
@@ -158,7 +159,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       footer={
         <>
           {isOperated && <Shortcuts picture={scene?.picture} />}
-          <DiskMenu node={node} />
+          {hasCommands && <DiskMenu node={node} />}
         </>
       }
       isLoading={snapshot === undefined || (isLoading && scene === undefined)}

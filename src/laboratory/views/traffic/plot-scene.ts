@@ -172,7 +172,14 @@ function repairedAt({ from, wiped, conditions }: TrafficPeriod, slices: readonly
   return repaired?.to ?? Number.POSITIVE_INFINITY;
 }
 
-export function layoutPlot(data: PlotData, { width, height }: Size, scale: number, row?: RowLayout): PlotScene {
+/** The vertical scales also fit `twin`, which can take the place of `data`. */
+export function layoutPlot(
+  data: PlotData,
+  { width, height }: Size,
+  scale: number,
+  row?: RowLayout,
+  twin?: PlotData,
+): PlotScene {
   const { range } = data;
   const isNarrow = width < NARROW_PX * scale;
   const left = MARGIN.left * scale;
@@ -196,7 +203,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
 
   const lane = { top: top + headroom, bottom: top + headroom + MARGIN.lane * scale };
 
-  const scaled = row?.all ?? [{ ...data, aggregates }];
+  const scaled = row?.all ?? [{ ...data, aggregates }, ...(twin ? [twin] : [])];
   const latencyY = scaleLog(
     [MIN_LATENCY_US, Math.max(MIN_TOP_LATENCY_US, ...scaled.map(slowestUsOf))],
     [latencyBottom - MARGIN.inner, lane.bottom + MARGIN.inner],

@@ -21,6 +21,8 @@ interface TrafficPlotProps {
   /** Called for a click on a mark, instead of selecting it, and for Enter on the selected one. */
   readonly onOpenMark?: ((mark: TrafficMark) => void) | undefined;
   readonly row?: RowLayout;
+  /** The same traffic in the ending of What if that is not displayed. Both have the same axes. */
+  readonly twin?: PlotData | undefined;
   /** Describes the selected mark, and is placed beside it. */
   readonly children?: ReactNode;
 }
@@ -36,12 +38,13 @@ export function TrafficPlot({
   onSelectPeriod,
   onOpenMark,
   row,
+  twin,
   children,
 }: TrafficPlotProps) {
   const [container, size] = useSize<HTMLDivElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useTheme();
-  const scene = useMemo(() => size && layoutPlot(data, size, theme.scale, row), [data, size, theme, row]);
+  const scene = useMemo(() => size && layoutPlot(data, size, theme.scale, row, twin), [data, size, theme, row, twin]);
 
   useLayoutEffect(() => {
     if (canvas.current === null || scene === undefined || size === undefined) return;

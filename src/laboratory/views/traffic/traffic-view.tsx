@@ -12,13 +12,14 @@ import { datacenterNames } from '../../selectors/datacenters';
 import { COMPARE_ROUTE } from '../../state/routes';
 import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
+import { useWhatIf } from '../../state/what-if';
 import { useMoment } from '../common/use-subject';
 import { ViewFrame } from '../common/view-frame';
 import { BusyNodes } from './busy-nodes';
 import { MarkCard } from './mark-card';
 import { absentKinds, MarkLegend } from './mark-legend';
 import { PeriodTable } from './period-table';
-import { type Band, timeRangeOf } from './plot-scene';
+import { type Band, type PlotData, plotDataOf, timeRangeOf } from './plot-scene';
 import { trafficModel } from './traffic-model';
 import { TrafficPlot } from './traffic-plot';
 
@@ -36,6 +37,18 @@ function selectMark(mark?: TrafficMark): void {
 
 const hasClosedLoop = ({ period: { conditions } }: Band): boolean =>
   conditions.load !== undefined && conditions.perSecond === undefined;
+
+/** Returns the traffic of the ending of What if that is not displayed. */
+function useTwinData(range: PlotData['range']): PlotData | undefined {
+  const mode = useWhatIf((state) => state.mode);
+
+  return useMemo(() => {
+    if (mode.is === 'off') return undefined;
+
+    const { trace } = mode.is === 'mine' ? mode.ending.lab : mode.ending.basis.own;
+    return plotDataOf(trace.latest(), range, trace.lastAt, trace.beginsAt);
+  }, [mode, range]);
+}
 
 export function TrafficView() {
   const { config } = useLab();
@@ -63,6 +76,8 @@ export function TrafficView() {
     [moment, region, span, selectedFrom, selectedMark, hasActions, hasSiblings],
   );
 
+  const twin = useTwinData(data.range);
+
   const isSelectionHidden = selectedMark !== undefined && mark === undefined;
   useEffect(() => {
     if (isSelectionHidden && live) selectMark();
@@ -80,6 +95,7 @@ export function TrafficView() {
       {config.serviceRate !== null && <BusyNodes nodes={[...view.nodes.values()]} />}
       <TrafficPlot
         data={data}
+        twin={twin}
         mark={mark}
         onSelectMark={selectMark}
         period={selectedFrom}

@@ -7,8 +7,8 @@ import { useLab, useQuietView } from '#laboratory/context/lab-context.tsx';
 import { useScreen } from '#laboratory/screen/use-screen.ts';
 import { formOf } from '#laboratory/state/clients.ts';
 import { avoidedNode, entryNode, plugOf } from '#laboratory/state/plugs.ts';
-import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { useDisplayedLab } from '#laboratory/state/what-if.ts';
 import { type Box, boxAround, centreOf, diagramBounds, insetBox } from '../../picture/geometry/label-placement';
 import { linkSegment } from '../../picture/geometry/message-paths';
 import { clamp, interpolatePoint, type Point, pointAtAngle, TURN } from '../../picture/geometry/ring-geometry';
@@ -52,7 +52,7 @@ const BAND_SAMPLES = 72;
 /** Whether the picture's clients are those of the form, so that they can be chosen and replugged. */
 export function useHasForm({ frame, scene }: Pick<LayerProps, 'frame' | 'scene'>): boolean {
   const lab = useLab();
-  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const isShown = useDisplayedLab() === lab;
   const hasForm = useScreen(({ shows, guide }) => shows['client-form'] && shows.requests && !guide);
   return hasForm && isShown && scene.controls !== 'none' && !scene.hidesUserText && frame.stage.hasClients;
 }

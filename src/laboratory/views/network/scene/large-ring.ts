@@ -6,8 +6,8 @@ import { useLab, useViewSelector } from '#laboratory/context/lab-context.tsx';
 import { useNodes } from '#laboratory/context/nodes.ts';
 import { useNarration } from '#laboratory/context/use-narration.ts';
 import { useScreen, useShows } from '#laboratory/screen/use-screen.ts';
-import { labOf, useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { useDisplayedLab } from '#laboratory/state/what-if.ts';
 import { ringOf } from '#simulator/lab/settings/ring-queries.ts';
 import { sidesOf } from '#simulator/trace/facts/partition.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
@@ -18,7 +18,7 @@ import { showsRingChange } from './moving-arcs';
 export function useShownBeat(): { readonly beat: Beat | undefined; readonly ringBeat: Beat | undefined } {
   const lab = useLab();
   // The story is about the displayed run, not one that is compared with it.
-  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const isShown = useDisplayedLab() === lab;
   const hasDetails = useShows('ring-details');
   const beat = useNarration((story) => (isShown && hasDetails ? story.caption : undefined));
   return { beat, ringBeat: useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined };

@@ -6,7 +6,7 @@ import { useLab } from '#laboratory/context/lab-context.tsx';
 import type { Guide } from '#laboratory/guidance/guidance.ts';
 import type { DiagramPart } from '#laboratory/guidance/parts.ts';
 import { OnSlide, useScreen, useShows } from '#laboratory/screen/use-screen.ts';
-import { labOf, useRuns } from '#laboratory/state/runs.ts';
+import { useDisplayedLab } from '#laboratory/state/what-if.ts';
 import { fallbacksOf } from '#simulator/trace/facts/home-replicas.ts';
 import { isFillKey } from '#simulator/trace/facts/sample-writes.ts';
 import type { Beat } from '#simulator/trace/story/beat.ts';
@@ -83,7 +83,7 @@ export function useNetworkScene(frame: NetworkFrame, view: ClusterView): Network
   const isOnSlide = useContext(OnSlide);
   const lab = useLab();
   // The dialogs are about the displayed run, not one that is compared with it.
-  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const isShown = useDisplayedLab() === lab;
   // Beside the traffic plot, the ring shows only the faults.
   const isPlain = !useShows('ring-details');
   const { ringBeat } = useShownBeat();
