@@ -89,10 +89,11 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await page.waitForTimeout(SETTLE_MS);
   await save('merge');
 
-  await press('Cluster');
-  await page.getByRole('menuitem', { name: 'Compare designs' }).click();
-  await page.locator('[data-comparison=finished]').waitFor();
-  await save('compare');
+  await press('What if…');
+  await press('linearizable');
+  await page.locator('[data-caption=what-if]', { hasText: 'phone’s put of “pen, ink, map” is rejected.' }).waitFor();
+  await page.waitForTimeout(SETTLE_MS);
+  await save('what-if');
   await page.close();
 }
 
