@@ -8,6 +8,7 @@ import { GlossaryText } from '../components/glossary-text';
 import { useCanAct } from '../context/page-context';
 import { useScreen, useShows } from '../screen/use-screen';
 import { openResolveDialog } from '../state/clients';
+import { ResolveOffer } from '../views/common/resolve-offer';
 import { RemedyButton } from './remedy-button';
 import { RuleText } from './rule-text';
 
@@ -53,14 +54,16 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
           <Line label="Remedy" text={remedy}>
             {findings && <RemedyButton findings={findings} />}{' '}
             {canResolve && hasButtons && (
-              <Button
-                {...(!experiment && { look: 'primary' })}
-                data-controls=""
-                disabled={!canAct}
-                onClick={() => openResolveDialog({ key: answer.key })}
-              >
-                Resolve…
-              </Button>
+              <ResolveOffer place="why">
+                <Button
+                  {...(!experiment && { look: 'primary' })}
+                  data-controls=""
+                  disabled={!canAct}
+                  onClick={() => openResolveDialog({ key: answer.key })}
+                >
+                  Resolve…
+                </Button>
+              </ResolveOffer>
             )}
             {!isSmall && evidence}
           </Line>
