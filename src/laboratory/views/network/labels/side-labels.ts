@@ -55,6 +55,7 @@ const FORMS = [
   { width: 14.4, lines: 1, cost: 0 },
   { width: 5.8, lines: 3, cost: 120 },
   { width: 7.4, lines: 2, cost: 330 },
+  { width: 4.1, lines: 3, cost: 380 },
   { width: 3.6, lines: 1, cost: 700 },
   { width: 1.2, lines: 1, cost: 1100 },
 ];
