@@ -82,7 +82,7 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await press('Get');
   await press('After the repair');
   await clockStopped();
-  await press('Resolve…');
+  await press(/^Resolve/);
   await press('Put merged value');
   await clockStopped();
   await page.getByRole('radio', { name: 'Versions', exact: true }).click();
