@@ -3,12 +3,10 @@
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabStatus, ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { type ActionSlots, type Actions, createActions } from '../actions/actions';
-import { otherEndingActions } from '../actions/other-ending-actions';
 import { driveReplay } from '../playback/replay';
 import { playbackOf } from '../playback/store';
 import { type ShownView, ViewSource } from '../playback/view-source';
 import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
-import { endingOfLab } from '../state/what-if';
 import { useScreenSlots } from './screen-slots';
 
 interface LabContextValue {
@@ -19,6 +17,9 @@ interface LabContextValue {
 }
 
 const LabContext = createContext<LabContextValue | undefined>(undefined);
+
+/** The labs that need other actions than the usual ones, as the other ending of What if does. */
+export const replacedActions = new WeakMap<ObservableLab, (slots: ActionSlots) => Actions>();
 
 interface LabProviderProps {
   readonly lab: ObservableLab;
@@ -33,7 +34,7 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
     () => ({
       lab,
       source: new ViewSource(lab, leader),
-      actions: actionsFor(lab, slots),
+      actions: replacedActions.get(lab)?.(slots) ?? createActions(lab, slots),
       guaranteeMonitor: new GuaranteeMonitor(lab),
     }),
     [lab, leader, slots],
@@ -42,11 +43,6 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
   useEffect(() => (leader === undefined ? driveReplay(lab, playbackOf(lab)) : undefined), [lab, leader]);
   useEffect(() => (leader === undefined ? parts.guaranteeMonitor.connect() : undefined), [parts, leader]);
   return <LabContext value={parts}>{children}</LabContext>;
-}
-
-function actionsFor(lab: ObservableLab, slots: ActionSlots): Actions {
-  const ending = endingOfLab(lab);
-  return ending === undefined ? createActions(lab, slots) : otherEndingActions(ending, slots);
 }
 
 function useLabContext(): LabContextValue {

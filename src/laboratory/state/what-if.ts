@@ -13,7 +13,6 @@ import { labOf, useRuns } from './runs';
 import { useUiStore } from './ui-store';
 
 export const WHAT_IF_BUTTON_ID = 'what-if-button';
-export const WATCH_ONLY = 'What if is only for watching. Flip to My cluster to act.';
 
 /** The state of the user's lab that was replayed. A lab's command log only grows, and an Undo replaces the lab. */
 interface Basis {
@@ -34,8 +33,6 @@ export interface OtherEnding {
   readonly name: string;
   readonly skipped: readonly Skipped[];
   readonly differences: readonly Difference[];
-  /** Flips to the user's cluster, to make way for an action. */
-  readonly leave: () => void;
 }
 
 /** What was on display at the flip to the other ending, whose own last caption must not change it. */

@@ -19,12 +19,12 @@ import { SettingsChip } from '../settings/settings-chip';
 import { openDialog, showTab, useUiStore } from '../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 import type { ClusterMenuProps } from './cluster-menu-items';
-import { WhatIfButton } from './what-if-button';
 
 const QuorumSteppers = prefetchedComponent(
   async () => (await import('../request-quorum/quorum-steppers')).QuorumSteppers,
 );
 
+const WhatIfButton = prefetchedComponent(async () => (await import('./what-if-button')).WhatIfButton);
 const EndingSwitch = lazyComponent(async () => (await import('../what-if')).EndingSwitch);
 
 export function TopBar({ screen }: { readonly screen: ScreenSize }) {

@@ -6,6 +6,7 @@ import { baselineOf, type Changes, planFor } from '#simulator/analysis/what-if/p
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { pendingHistory } from '#simulator/lab/browser-session/restore-history.ts';
 import { announce } from '../announcer/announcer';
+import { replacedActions } from '../context/lab-context';
 import { currentChoices } from '../context/use-narration';
 import { narrated, partsOnDisplay } from '../playback/narrated';
 import { holdClock, playbackOf } from '../playback/store';
@@ -20,14 +21,8 @@ import {
   useWhatIf,
   type WhatIfMode,
 } from '../state/what-if';
-import {
-  canCatchUp,
-  catchUp,
-  type Progress,
-  type ReplayedEnding,
-  replayEnding,
-  stopReplayWorker,
-} from './other-ending';
+import { otherEndingActions } from './ending-actions';
+import { canCatchUp, catchUp, type Progress, replayEnding, stopReplayWorker } from './other-ending';
 
 /** A replay shows its progress after this long. */
 const QUIET_MS = 1000;
@@ -107,7 +102,7 @@ function discardEnding(): void {
 async function showWhenReady(
   own: ObservableLab,
   changes: Changes,
-  prepare: (progress: Progress) => Promise<ReplayedEnding>,
+  prepare: (progress: Progress) => Promise<OtherEnding>,
 ): Promise<void> {
   const release = holdClock(own, 'opening');
   const { progress, finish } = beginReplay(changes);
@@ -161,10 +156,10 @@ function beginReplay(changes: Changes) {
   return { progress: { signal: controller.signal, report }, finish };
 }
 
-function present(replayed: ReplayedEnding): void {
+function present(ending: OtherEnding): void {
   const state = useWhatIf.getState();
   const previous = endingIn(state);
-  const ending: OtherEnding = { ...replayed, leave: returnToMine };
+  replacedActions.set(ending.lab, (slots) => otherEndingActions(ending, slots, returnToMine));
 
   const { asked } = ending.plan;
   const tried = [...state.tried.filter((each) => !isSame(each, asked)), asked].slice(-MAX_TRIED);

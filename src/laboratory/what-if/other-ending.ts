@@ -6,6 +6,7 @@ import type { DesignWorker } from '#simulator/analysis/design-pool/design.worker
 import { createDesignWorker } from '#simulator/analysis/design-pool/design-pool.ts';
 import { differencesBetween } from '#simulator/analysis/what-if/differences.ts';
 import { endingOf } from '#simulator/analysis/what-if/ending.ts';
+import { headWithNumbers } from '#simulator/analysis/what-if/original-labels.ts';
 import { designOf, type Plan, planName } from '#simulator/analysis/what-if/plan.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { openPageRun } from '#simulator/lab/browser-session/page-run.ts';
@@ -13,16 +14,15 @@ import { branchOf, withoutReloads } from '#simulator/lab/runs/branch.ts';
 import type { Run } from '#simulator/lab/runs/run-file.ts';
 import { connectWorker, type WorkerClient } from '#simulator/lab/workers/worker-rpc.ts';
 import { hasTraffic, hasWorkUnderWay, requestsUnderWay } from '#simulator/trace/facts/request-progress.ts';
-import { headWithNumbers } from '#simulator/trace/log/trace-log.ts';
-import { hasSameCommands, type OtherEnding, WATCH_ONLY } from '../state/what-if';
-
-export type ReplayedEnding = Omit<OtherEnding, 'leave'>;
+import { hasSameCommands, type OtherEnding } from '../state/what-if';
 
 export interface Progress {
   readonly signal: AbortSignal;
   /** From 0 to 1. */
   readonly report: (done: number) => void;
 }
+
+export const WATCH_ONLY = 'What if is only for watching. Flip to My cluster to act.';
 
 let worker: WorkerClient<DesignWorker> | undefined;
 
@@ -37,16 +37,16 @@ export const stopReplayWorker = (): void => worker?.terminate();
 
 export const runOf = async (own: ObservableLab): Promise<Run> => withoutReloads(await branchOf(own, own.now()));
 
-const isAtBasis = (ending: ReplayedEnding, own: ObservableLab): boolean =>
+const isAtBasis = (ending: OtherEnding, own: ObservableLab): boolean =>
   hasSameCommands(ending, own) && ending.basis.at === own.now();
 
 /** REQUIRES: the clock of `own` is stopped. Rejects with a LabError. The caller must close the ending's lab. */
 export async function replayEnding(
   own: ObservableLab,
   plan: Plan,
-  previous: ReplayedEnding | undefined,
+  previous: OtherEnding | undefined,
   { signal, report }: Progress,
-): Promise<ReplayedEnding> {
+): Promise<OtherEnding> {
   const [commands, at, view] = [own.commandLog().length, own.now(), own.trace.latest()];
   const hasHistory = view.cluster.firstSession === 1;
   const isSettled = hasHistory && !hasWorkUnderWay(view, at);
@@ -82,11 +82,11 @@ export async function replayEnding(
 }
 
 /** Whether `catchUp` can take the place of another replay. */
-export const canCatchUp = (ending: ReplayedEnding, own: ObservableLab): boolean =>
+export const canCatchUp = (ending: OtherEnding, own: ObservableLab): boolean =>
   isAtBasis(ending, own) || (hasSameCommands(ending, own) && ending.basis.isSettled);
 
 /** Lets as much time pass in the ending as has passed in the user's lab. REQUIRES: the clock of that lab is stopped. */
-export async function catchUp(ending: ReplayedEnding, { report }: Progress): Promise<ReplayedEnding> {
+export async function catchUp(ending: OtherEnding, { report }: Progress): Promise<OtherEnding> {
   const { lab, basis, skipped, plan } = ending;
   const at = basis.own.now();
   if (at === basis.at) return ending;

@@ -4,13 +4,13 @@ import type { EventOf, LabEvent, Operation } from '../../trace/events/event';
 import { returnedVersions } from '../../trace/events/response-values';
 import { homeReplicasOf } from '../../trace/facts/home-replicas';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
-import { versionNumbersOf } from '../../trace/facts/version-numbers';
 import type { TraceLog } from '../../trace/log/trace-log';
 import { type Anomaly, anomalyOf } from '../../trace/story/anomaly-text';
 import { labelledName, putName } from '../../trace/text/version-names';
 import { type Figures, figuresOf } from '../../trace/traffic/figures';
 import type { ClusterView, RequestView, VersionNumbers } from '../../trace/views/views';
 import { signatureOf } from '../comparison/outcomes';
+import { versionNumbersOf } from './original-labels';
 
 /** One value, several siblings or none. */
 export interface Values {

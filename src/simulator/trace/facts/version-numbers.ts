@@ -1,19 +1,8 @@
 // Numbers a key's versions: D1, D2 and so on. A label also decides the version's colour. So a replay with other settings
 // takes its numbers from the original run, and the same put looks the same in both.
-import type { ClusterInfoView, KeyView, VersionNode, VersionNumbers, VersionsView } from '../views/views';
+import type { ClusterInfoView, KeyView, VersionNode } from '../views/views';
 
-const numberOf = ({ label }: VersionNode): number => Number(label.slice(1));
-
-export function versionNumbersOf(view: VersionsView): VersionNumbers {
-  return new Map(
-    [...view].map(([key, { seen, versions }]) => {
-      // If a request wrote several versions, the first counts.
-      const newestFirst = [...versions.values()].reverse();
-      const of = new Map(newestFirst.map((version) => [version.request ?? version.id, numberOf(version)]));
-      return [key, { of, last: seen }];
-    }),
-  );
-}
+export const numberOf = ({ label }: VersionNode): number => Number(label.slice(1));
 
 /** Returns the label of the key's next version. One that the original run lacks is numbered after all of that run's. */
 export function nextVersionLabel(

@@ -6,8 +6,7 @@ import { type LabTime, labTime } from '#base/ids.ts';
 import type { LabEvent } from '../events/event';
 import { type EventFilter, matchesFilter } from '../events/event-filter';
 import { isRoutine } from '../events/routine';
-import { initialState } from '../projections/cluster-fold';
-import type { ClusterView, VersionNumbers } from '../views/views';
+import type { ClusterView } from '../views/views';
 import { CHECKPOINT_LIMITS, type CheckpointLimits } from './checkpoints';
 import { EventSequence, type SequenceStart } from './event-sequence';
 import { type ThinnedData, ThinnedTrace } from './thinned-trace';
@@ -34,13 +33,6 @@ export interface TraceHead {
   readonly thinned: ThinnedData | undefined;
   readonly start: SequenceStart;
   readonly sessionStarts: readonly number[];
-}
-
-/** Returns the head of an empty log whose versions take their labels from another run. */
-export function headWithNumbers(versionNumbers: VersionNumbers): TraceHead {
-  const state = initialState();
-  state.cluster.versionNumbers = versionNumbers;
-  return { thinned: undefined, start: { index: 0, state, at: undefined }, sessionStarts: [0] };
 }
 
 /**

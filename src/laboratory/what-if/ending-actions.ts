@@ -1,20 +1,21 @@
 // The page's actions while it shows the other ending of What if. The player moves through that ending's history,
 // and every other action first flips to the user's cluster and then acts there.
 
+import { type ActionSlots, type Actions, createActions } from '../actions/actions';
+import { PAUSED_TOAST, playbackActions } from '../actions/playback-actions';
 import { toast } from '../browser/toast';
 import { playHistory } from '../playback/replay';
 import { useUiStore } from '../state/ui-store';
-import { type OtherEnding, WATCH_ONLY } from '../state/what-if';
-import { type ActionSlots, type Actions, createActions } from './actions';
-import { PAUSED_TOAST, playbackActions } from './playback-actions';
+import type { OtherEnding } from '../state/what-if';
+import { WATCH_ONLY } from './other-ending';
 
 const AT_THE_END = 'This ending stops here. Flip to My cluster to go on.';
 
-export function otherEndingActions(ending: OtherEnding, slots: ActionSlots): Actions {
+export function otherEndingActions(ending: OtherEnding, slots: ActionSlots, leave: () => void): Actions {
   const afterLeaving = Object.entries(createActions(ending.basis.own, slots)).map(([name, act]) => [
     name,
     (...given: never[]) => {
-      ending.leave();
+      leave();
       return (act as (...given: never[]) => unknown)(...given);
     },
   ]);
