@@ -129,8 +129,13 @@ export const measureKeystroke = (checkout: string): Promise<Figures> =>
     const value = page.getByRole('textbox', { name: 'Value' });
     const inForm = await cpuMsPerKeystroke(value);
 
+    // Layout takes time for each line, so the bare box must wrap the text as the form does.
+    const style = await value.evaluate((box) => {
+      const { width, height, padding, fontSize } = getComputedStyle(box);
+      return `box-sizing: border-box; width: ${width}; height: ${height}; padding: ${padding}; font-size: ${fontSize}`;
+    });
     await page.goto('about:blank');
-    await page.setContent('<textarea spellcheck="false" cols="40" rows="8"></textarea>');
+    await page.setContent(`<textarea spellcheck="false" style="${style}"></textarea>`);
     return {
       'ms of CPU, the form': inForm,
       'ms of CPU, a bare text box': await cpuMsPerKeystroke(page.locator('textarea')),
