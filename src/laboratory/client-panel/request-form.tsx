@@ -20,7 +20,6 @@ import { useUiStore } from '../state/ui-store';
 import type { ValueBox } from '../state/value-box';
 import { RequestQueueLine } from './request-queue-line';
 import { useClient, VALUE_INPUT_ID } from './use-client';
-import { isLongText } from './use-parsed-value';
 import { useViaText, ViaMenu, ViaMenuItems } from './via-menu';
 
 const TYPES = [
@@ -191,11 +190,8 @@ function ClientMenu({ client: { name } }: ClientProps) {
   );
 }
 
-/** A long text fills the box anyway. A fixed size and the system's font make its layout several times cheaper. */
-const LONG_TEXT_CLASS = 'h-32 font-[monospace]! contain-strict';
-
 function ValueField({ client: { box, read, editValue } }: ClientProps) {
-  // React copies a controlled textarea's value into its children, and the browser then lays out all of it again.
+  // The box is uncontrolled, because React would copy a long value into the element's children at each keystroke.
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => {
     if (field.current !== null && field.current.value !== box.text) field.current.value = box.text;
@@ -218,7 +214,7 @@ function ValueField({ client: { box, read, editValue } }: ClientProps) {
           event.currentTarget.form?.requestSubmit();
         }}
         spellCheck={false}
-        className={`block max-h-32 min-h-8 resize-y py-1.5 ${isLongText(box.text) ? LONG_TEXT_CLASS : 'field-sizing-content'}`}
+        className="block max-h-32 min-h-8 resize-y py-1.5 field-sizing-content"
       />
       {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}
