@@ -126,6 +126,7 @@ export const measureKeystroke = (checkout: string): Promise<Figures> =>
     };
 
     await openPage(page, address);
+    await page.evaluate(() => window.ringside?.pause());
     const value = page.getByRole('textbox', { name: 'Value' });
     const inForm = await cpuMsPerKeystroke(value);
 
