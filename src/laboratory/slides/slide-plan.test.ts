@@ -6,6 +6,8 @@ import { create } from '#simulator/lab/node-lab.ts';
 import { parseScript, runScript } from '#simulator/lab/scripts/script.ts';
 import { beatsOf } from '#simulator/trace/story/story.ts';
 import { captionsOf } from '../story/captions';
+import { ADA, healAndRead, USER, writeOnBothSides } from '../testing/lecture-run';
+import { defaultSlides } from './default-slides';
 import { scenesOf } from './scenes';
 import { planSlides } from './slide-plan';
 
@@ -65,4 +67,23 @@ it('a crash is not named as the cause of a hint’s delivery', async () => {
   expect(scenesOf(slides, () => 'ring').map(({ name }) => name)).toContain(
     'n5 crashes; meanwhile, hints are delivered',
   );
+});
+
+it('a shortened deck still names the change that a merge drops', { tags: 'long' }, async () => {
+  await using lab = (await create({}, { seed: 1 })) as ObservableLab;
+  for (const node of ['n3', 'n4', 'n5']) {
+    await lab.kill(node);
+    await lab.client('phone').put(USER, ADA, { via: 'n1' });
+    await lab.runFor(1000);
+    await lab.start(node);
+    await lab.runFor(4000);
+  }
+  await writeOnBothSides(lab);
+  await healAndRead(lab);
+  await lab.client('phone').put(USER, { ...ADA, plan: 'pro' }, { via: 'n1' });
+
+  const captions = captionsOf(beatsOf(lab.events()), lab.view('requests').recent);
+  const scenes = scenesOf(planSlides('Ada', captions, lab.trace, lab.now()), () => 'ring');
+  const texts = defaultSlides(scenes, () => 'ring').map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringContaining('drops city: Paris'));
 });

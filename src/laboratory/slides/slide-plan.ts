@@ -94,7 +94,11 @@ function versionSlides(beats: readonly CaptionedBeat[], trace: TraceLog): readon
     if (request.op === 'get' && ids.length > 1) add(returned, ids, siblingsText(key, ids));
 
     const { id, parents = [] } = (request.minted && key.versions.get(versionId(request.minted))) ?? {};
-    if (id !== undefined && parents.length > 1) add(returned, [id], mergeText(key, id, parents));
+    if (id === undefined || parents.length < 2) continue;
+
+    // A shortened deck keeps only this slide of a merge, so it also says what the merge drops.
+    const dropped = beats.find((each) => each.request === beat.request && each.kind === 'changes-dropped');
+    add(returned, [id], [mergeText(key, id, parents), dropped?.text].filter(Boolean).join(' '));
   }
 
   // One graph is enough for a caption, and the last one is about its request.
