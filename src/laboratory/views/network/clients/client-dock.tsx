@@ -203,7 +203,7 @@ function ResolveButton({ client }: { readonly client: ClientAnnotation }) {
         data-testid="resolve"
         type="button"
         data-controls=""
-        aria-label={`Resolve the siblings that ${client.name} received`}
+        aria-description={`The siblings that ${client.name} received`}
         className="h-[1.45em] min-h-0! min-w-0! shrink-0 rounded-full bg-accent px-[0.45em] font-semibold text-accent-ink hover:brightness-110"
         onClick={() => openResolveDialog({ key: client.key, client: client.name })}
       >
