@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
 import { randomStream } from '#base/random.ts';
-import { sideAt } from '../network/scene/partition-sides';
 import { centreOf } from '../picture/geometry/label-placement';
+import { sideAt } from '../picture/geometry/node-groups';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { arrowPath, layOutGossip, linkPath, MIN_ARROW_LENGTH } from './network-layout';
 

@@ -4,8 +4,8 @@ import type { NodeId } from '#base/ids.ts';
 import type { Size } from '../../browser/use-size';
 import { layoutNetwork } from '../network/layout/network-layout';
 import { layoutPartition, type PartitionShape } from '../network/layout/partition-layout';
-import type { Side } from '../network/scene/partition-sides';
 import { type Box, centreOf, distanceToBox } from '../picture/geometry/label-placement';
+import type { Side } from '../picture/geometry/node-groups';
 import { distance, interpolatePoint, type Point } from '../picture/geometry/ring-geometry';
 import { bottomOf, FONT, type PictureLayout, pathThrough } from '../picture/picture-layout';
 

@@ -18,7 +18,7 @@ const JoinWalk = prefetchedComponent(async () => (await import('./band/join-walk
 const NetworkSuspicions = prefetchedComponent(async () => (await import('./network-overlays')).NetworkSuspicions);
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
-const PartitionRegions = prefetchedComponent(async () => (await import('./nodes/partition-marks')).PartitionRegions);
+const PartitionRegions = prefetchedComponent(async () => (await import('./labels/partition-marks')).PartitionRegions);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);

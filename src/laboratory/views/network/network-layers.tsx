@@ -12,6 +12,7 @@ import { useUiStore } from '../../state/ui-store';
 import { usePointAt } from '../common/pointed-node';
 import { lightUpPointedVersions } from '../common/pointed-version';
 import { useTheme } from '../common/use-theme';
+import { sideAt } from '../picture/geometry/node-groups';
 import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
 import { type Target, targetAt } from './controls/pointer-targets';
@@ -19,7 +20,6 @@ import { useNetworkGestures } from './controls/use-network-gestures';
 import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/network-mode';
 import { NetworkDrawing } from './network-drawing';
-import { sideAt } from './scene/partition-sides';
 
 const EnlargedRing = prefetchedComponent(async () => (await import('../ring/enlarged-ring')).EnlargedRing);
 const GestureStroke = prefetchedComponent(async () => (await import('./network-overlays')).GestureStroke);

@@ -4,7 +4,7 @@ import type { NodeId } from '#base/ids.ts';
 import type { FactView, LinksView } from '../views/views';
 import { partitionStart, sidesOf } from './partition';
 
-export interface NumberedSide {
+interface NumberedSide {
   readonly number: number;
   readonly nodes: readonly NodeId[];
 }

@@ -6,10 +6,10 @@ import type { NodeId } from '#base/ids.ts';
 import { useActions } from '#laboratory/context/lab-context.tsx';
 import { useAllows } from '#laboratory/screen/use-screen.ts';
 import { pointerPosition } from '../../common/canvas';
+import type { Side } from '../../picture/geometry/node-groups';
 import { distance, type Point } from '../../picture/geometry/ring-geometry';
 import type { LinkMenu } from '../links/link-context-menu';
 import type { ShownLink } from '../scene/link-lines';
-import type { Side } from '../scene/partition-sides';
 import { isSameTarget, linkAt, type Target } from './pointer-targets';
 import { interpretStroke, type Stroke } from './stroke';
 

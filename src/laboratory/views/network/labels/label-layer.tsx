@@ -1,8 +1,8 @@
 // Paints the Overview's labels and the headings of its panels.
 import { memo } from 'react';
 import { LabelMarks } from '../../picture/label-marks';
-import { SideLabels } from '../nodes/partition-marks';
 import type { NetworkLabels } from './network-labels';
+import { SideLabels } from './partition-marks';
 
 export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: NetworkLabels }) {
   return (

@@ -12,12 +12,12 @@ import {
 } from '../../picture/geometry/label-placement';
 import { isInsidePolygon } from '../../picture/geometry/link-hits';
 import { segmentsOf } from '../../picture/geometry/message-paths';
+import type { Side } from '../../picture/geometry/node-groups';
 import type { Point } from '../../picture/geometry/ring-geometry';
 import { LABEL_FONT_PX, textEm } from '../../picture/geometry/text-fit';
 import type { NetworkLayout } from '../layout/network-layout';
 import type { PartitionShape, SideRegion } from '../layout/partition-layout';
 import { clearanceOf, linksAmong } from '../layout/side-outlines';
-import type { Side } from '../scene/partition-sides';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 
 export interface SidePlace {

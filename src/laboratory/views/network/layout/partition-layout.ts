@@ -1,8 +1,8 @@
 // Lays out a partitioned network, for the Overview, its small map and Gossip. If each side's nodes are neighbours, the
 // cards stay where they are and the line runs between them. Otherwise each side gets a band.
 import { type Box, boxesOverlap, insetBox, isBoxInside } from '../../picture/geometry/label-placement';
+import type { OutlinedSide, Side } from '../../picture/geometry/node-groups';
 import { MAX_NODES_WITH_LINKS, type Point } from '../../picture/geometry/ring-geometry';
-import type { OutlinedSide, Side } from '../scene/partition-sides';
 import { DOCK_EM } from './card-sizes';
 import type { NetworkLayout } from './network-layout';
 import { cornersOf, type DockRooms, outlineSides } from './side-outlines';

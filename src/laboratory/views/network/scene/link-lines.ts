@@ -5,9 +5,9 @@ import type { ClusterView, LinksView } from '#simulator/trace/views/views.ts';
 import { type Box, distanceToBox } from '../../picture/geometry/label-placement';
 import type { LinkLine } from '../../picture/geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../../picture/geometry/message-paths';
-import { inDifferentGroups, type NodeGroup } from '../../picture/geometry/node-groups';
+import { inDifferentGroups, type NodeGroup, type Side } from '../../picture/geometry/node-groups';
 import { distance, interpolatePoint, MAX_NODES_WITH_LINKS, type Point } from '../../picture/geometry/ring-geometry';
-import { type Side, sideColours } from './partition-sides';
+import { sideColours } from './partition-sides';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;

@@ -1,13 +1,9 @@
 // Names the sides of a network partition, and gives them their colours.
 
 import type { NodeId } from '#base/ids.ts';
-import { type NumberedSide, partitionOf } from '#simulator/trace/facts/numbered-sides.ts';
+import { partitionOf } from '#simulator/trace/facts/numbered-sides.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
-import { isInsidePolygon } from '../../picture/geometry/link-hits';
-import type { NodeGroup } from '../../picture/geometry/node-groups';
-import type { Point } from '../../picture/geometry/ring-geometry';
-
-export interface Side extends NodeGroup, NumberedSide {}
+import type { Side } from '../../picture/geometry/node-groups';
 
 const LETTERS = 26;
 /** Sand, blue, green and mauve. They are greyer than the colours of hints, replicas and versions. */
@@ -23,19 +19,8 @@ export function partitionSides(nodes: readonly NodeId[], view: ClusterView): rea
   });
 }
 
-export interface OutlinedSide {
-  readonly side: Side;
-  readonly outline: readonly Point[];
-}
-
-/** Returns the side whose region contains a point, if any does. */
-export const sideAt = (
-  partition: { readonly regions: readonly OutlinedSide[] } | undefined,
-  at: Point,
-): Side | undefined => partition?.regions.find(({ outline }) => isInsidePolygon(at, outline))?.side;
-
 /** `tint` is the background of a side, and `ink` the colour of its label and its links. Both follow the theme. */
-export function sideColours({ number }: NumberedSide) {
+export function sideColours({ number }: Side) {
   const hue = HUES[number % HUES.length];
   return { tint: `color-mix(in srgb, ${hue} 19%, var(--stage))`, ink: `color-mix(in srgb, ${hue} 45%, var(--ink))` };
 }

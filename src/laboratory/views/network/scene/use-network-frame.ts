@@ -15,7 +15,7 @@ import type { Settings } from '#simulator/trace/events/event.ts';
 import { nodesOfDatacenter } from '#simulator/trace/facts/datacenters.ts';
 import type { ClusterView } from '#simulator/trace/views/views.ts';
 import { useTheme } from '../../common/use-theme';
-import type { NodeGroup } from '../../picture/geometry/node-groups';
+import type { NodeGroup, Side } from '../../picture/geometry/node-groups';
 import { clamp, type RangeArc, type RingLayout, rangeArcs } from '../../picture/geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../../picture/geometry/token-positions';
 import { useStableValue } from '../../picture/use-stable-value';
@@ -25,7 +25,7 @@ import { type Join, joiningNode, joinOf } from './join';
 import { useLargeRing, useShownBeat } from './large-ring';
 import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
-import { partitionSides, type Side } from './partition-sides';
+import { partitionSides } from './partition-sides';
 
 export interface NetworkFrame extends ModeLayout {
   readonly ring: ReturnType<typeof ringOf>;

@@ -2,9 +2,9 @@
 import { memo } from 'react';
 import { centreOf } from '../../picture/geometry/label-placement';
 import type { Point } from '../../picture/geometry/ring-geometry';
-import { LINE_EM, type SideLabel } from '../labels/side-labels';
 import { type PartitionShape, REGION_MARGIN_PX } from '../layout/partition-layout';
 import { sideColours } from '../scene/partition-sides';
+import { LINE_EM, type SideLabel } from './side-labels';
 
 const pathOf = (points: readonly Point[]) =>
   `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
