@@ -1,19 +1,23 @@
 // The referee's random plans rarely heal and cut at one time, as the page does when a node changes sides.
 import { expect, it } from 'vitest';
 import { nodeId } from '#base/ids.ts';
-import { linksAcrossGroups } from '#simulator/lab/api/arguments.ts';
 import { parsePlan } from '../../plan';
 import { falseClaimsOf, hearPlan } from './referee';
 
-const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
-const cutOff = (...side: string[]) => ({ kind: 'Cut', links: linksAcrossGroups(NODES, [side]) });
-const healOfN2 = {
-  kind: 'Heal',
-  links: ['n1', 'n5'].flatMap((peer) => [
-    { from: 'n2', to: peer },
-    { from: peer, to: 'n2' },
-  ]),
-};
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const bothWays = (from: string, to: string) => [
+  { from, to },
+  { from: to, to: from },
+];
+const linksBetween = (some: string[], others: string[]) => some.flatMap((a) => others.flatMap((b) => bothWays(a, b)));
+const cutOff = (...side: string[]) => ({
+  kind: 'Cut',
+  links: linksBetween(
+    side,
+    NODES.filter((node) => !side.includes(node)),
+  ),
+});
+const healOfN2 = { kind: 'Heal', links: linksBetween(['n2'], ['n1', 'n5']) };
 
 it('a change of sides is one true statement, which is false of another node', () => {
   const steps = [
