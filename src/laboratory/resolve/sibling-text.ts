@@ -5,7 +5,8 @@ import { truncateMiddle } from '#base/text/truncate.ts';
 import type { PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { covers, versionId } from '#simulator/trace/events/causality.ts';
 import { keyStateOf } from '#simulator/trace/facts/replicas.ts';
-import { type Change, changesFrom, droppedChanges, forkOf } from '#simulator/trace/facts/sibling-changes.ts';
+import { type Change, changesFrom, droppedChanges } from '#simulator/trace/facts/sibling-changes.ts';
+import { forkOf } from '#simulator/trace/projections/version-graph.ts';
 import { changeListText, pathText } from '#simulator/trace/text/change-text.ts';
 import { routeText } from '#simulator/trace/text/version-names.ts';
 import type { ClusterView, KeyView, RequestView, VersionNode } from '#simulator/trace/views/views.ts';
@@ -65,7 +66,7 @@ export function dropsText(
   written: PlainValue,
 ): string | undefined {
   const ids = siblings.map(({ id }) => id);
-  if (base === undefined || key === undefined || forkOf(key, ids) === undefined) return undefined;
+  if (base === undefined || key === undefined || forkOf(ids, key.versions) === undefined) return undefined;
   if (written instanceof Uint8Array) return undefined;
 
   const values = siblings.map(({ value }) => value);

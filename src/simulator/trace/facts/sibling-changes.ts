@@ -2,8 +2,6 @@
 // in the three-way merge: objects by field, arrays by an ID field or else as sets, and numbers as counters.
 import { isRecord } from '#base/collections.ts';
 import { findIdentityField, itemIdOf } from '#base/identity-field.ts';
-import { commonAncestors } from '../projections/version-graph';
-import type { KeyView, VersionNode } from '../views/views';
 
 /** An object's field, an array's item with an ID, or any other item by its JSON text. */
 export type PathStep =
@@ -34,14 +32,6 @@ export function droppedChanges(
   written: unknown,
 ): readonly (readonly Change[])[] {
   return siblings.map((sibling, i) => droppedAt({ base, sibling, written, others: siblings.toSpliced(i, 1) }, []));
-}
-
-/** Returns the version from which all the siblings forked. Undefined if some of them have a later ancestor. */
-export function forkOf({ versions }: KeyView, ids: readonly string[]): VersionNode | undefined {
-  const ancestors = ids.slice(1).map((id, i) => commonAncestors([ids.slice(0, i + 1), [id]], versions));
-  const [fork] = ancestors.flat();
-  const isOnlyFork = ancestors.every((found) => found.length === 1 && found[0] === fork);
-  return fork !== undefined && isOnlyFork ? versions.get(fork) : undefined;
 }
 
 function droppedAt(place: Place, path: readonly PathStep[]): readonly Change[] {

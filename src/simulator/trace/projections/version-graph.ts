@@ -47,6 +47,14 @@ export function commonAncestors(
   return common.filter((id) => !older.has(id));
 }
 
+/** Returns the version from which all the siblings forked. Undefined if some of them have a later ancestor. */
+export function forkOf(ids: readonly string[], versions: ReadonlyMap<string, VersionNode>): VersionNode | undefined {
+  const ancestors = ids.slice(1).map((id, i) => commonAncestors([ids.slice(0, i + 1), [id]], versions));
+  const [fork] = ancestors.flat();
+  const isOnlyFork = ancestors.every((found) => found.length === 1 && found[0] === fork);
+  return fork !== undefined && isOnlyFork ? versions.get(fork) : undefined;
+}
+
 function ancestorsOf(ids: readonly string[], versions: ReadonlyMap<string, VersionNode>): ReadonlySet<string> {
   const open = ids.flatMap((id) => versions.get(id)?.parents ?? []);
   const ancestors = new Set<string>();

@@ -1,7 +1,8 @@
 // The beat for a put that replaces siblings with a value that lacks some of their changes.
 import { versionId } from '../events/causality';
 import type { ValueSummary } from '../events/event';
-import { droppedChanges, forkOf } from '../facts/sibling-changes';
+import { droppedChanges } from '../facts/sibling-changes';
+import { forkOf } from '../projections/version-graph';
 import type { ClusterFacts } from './cluster-facts';
 import type { StatementOfKind } from './statements/statement';
 import type { StoryRequest } from './story-request';
@@ -21,7 +22,7 @@ export function findDroppedChanges(
   if (history === undefined || write?.value === undefined || write.parents.length < 2) return undefined;
 
   const siblings = [...history.versions.values()].filter(({ id }) => write.parents.includes(id));
-  const ancestor = forkOf(history, write.parents);
+  const ancestor = forkOf(write.parents, history.versions);
   if (ancestor?.value === undefined || wereMergedByStore(key, write.parents, facts)) return undefined;
   if (![ancestor, write, ...siblings].every(({ value }) => value === undefined || isWhole(value))) return undefined;
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Lab, PlainValue } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
-import { beatsOf } from './story';
+import { beatsOf } from '#simulator/trace/story/story.ts';
 
 const SEAT = { holder: 'nobody', price: 80, meal: 'none' };
 const ANN = { ...SEAT, holder: 'ann', meal: 'veg' };
