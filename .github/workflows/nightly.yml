@@ -56,7 +56,7 @@ jobs:
         with:
           fetch-depth: 0 # the benchmarks build an earlier commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba

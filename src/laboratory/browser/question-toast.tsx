@@ -35,8 +35,6 @@ export function ask(id: string, title: string, text: string, choices: readonly C
             className={`h-7 rounded-md border px-2 ${i === 0 ? 'border-transparent bg-accent font-medium text-accent-ink' : 'border-line text-ink hover:bg-raised'}`}
             // biome-ignore lint/a11y/noAutofocus: a keyboard shortcut can ask the question
             autoFocus={i === 0}
-            // If sonner sees the focus arrive, it takes it back from whatever the user clicks next.
-            onFocus={(event) => event.stopPropagation()}
             onKeyDown={cancelOnEscape}
             onClick={() => answer(choice)}
           >

@@ -1,5 +1,5 @@
 // Displays toasts, including those raised before this chunk loaded.
-import { type CSSProperties, useEffect } from 'react';
+import { type CSSProperties, useEffect, useRef } from 'react';
 import { Toaster as SonnerToaster, type ToasterProps, toast } from 'sonner';
 import { connectToaster } from '../browser/toast';
 
@@ -29,19 +29,22 @@ export const TOP_BAR: ToastPlace = { position: 'top-center', offset: 4, width: '
 /** Above dialogs, and below menus, which the user has just opened. */
 const LAYER = { zIndex: 60 };
 
-/** Toasts have buttons, so the announcer speaks their text in place of sonner's live region. */
-const silence = (region: HTMLElement | null): void => region?.setAttribute('aria-live', 'off');
-
 export function Toaster({
   theme,
   place = TOP_BAR,
 }: Required<Pick<ToasterProps, 'theme'>> & { readonly place?: ToastPlace }) {
   const { position, offset, width = '22.25rem', maxHeight = '100vh' } = place;
-  useEffect(() => connectToaster(toast), []);
+  const region = useRef<HTMLElement>(null);
+
+  useEffect(() => {
+    // Toasts have buttons, so the announcer speaks their text in place of sonner's live region.
+    region.current?.setAttribute('aria-live', 'off');
+    connectToaster(toast);
+  }, []);
 
   return (
     <SonnerToaster
-      ref={silence}
+      ref={region}
       {...{ theme, position, offset }}
       mobileOffset={offset}
       gap={6}
