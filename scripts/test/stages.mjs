@@ -202,7 +202,7 @@ const NIGHTLY = [
   {
     name: 'wine',
     title: 'Node for Windows, under Wine',
-    skipReason: () => whyMissing('wine', 'micromamba', 'x86_64-w64-mingw32-ld'),
+    skipReason: async () => (await whyMissing('wine', 'micromamba', 'x86_64-w64-mingw32-ld')) ?? whyNoWindowsNode(),
     runner: vitestRunner(),
     alone: true, // it runs the quick tests on every core
   },
@@ -263,4 +263,12 @@ async function whyMissing(...programs) {
   const { pathCandidates } = await import('../browsers/find-browser.mjs'); // needs the installed packages
   const missing = programs.filter((name) => !pathCandidates([name]).some(existsSync));
   return missing.length === 0 || process.env.CI === 'true' ? undefined : `Not installed: ${missing.join(', ')}.`;
+}
+
+/** A search that fails is no reason to skip, so the stage then runs and reports the failure. */
+async function whyNoWindowsNode() {
+  const { execa } = await import('execa'); // needs the installed packages
+  const search = await execa({ reject: false })`micromamba search --json --platform win-64 -c conda-forge nodejs=26`;
+  const isAbsent = !search.failed && JSON.parse(search.stdout).result.pkgs.length === 0;
+  return isAbsent ? 'conda-forge serves no Node 26 for Windows.' : undefined;
 }
