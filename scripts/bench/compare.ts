@@ -47,15 +47,16 @@ const { values } = parseArgs({
   },
 });
 if (values.base === undefined) throw new Error('Pass --base with a checkout whose dependencies are installed.');
-const checkouts = { base: resolve(values.base), current: root };
+const checkouts = { base: resolve(values.base), current: resolve(root) };
 const wanted = values.only.split(',').map((name) => (name === 'page' ? 'load' : name));
 const views = STAGES.filter((view) => values.views.split(',').includes(view));
 if (values.slow) slowDownScenes();
 
 type Variants = Record<string, () => Promise<Figures>>;
 
+/** With `--base .`, there is only one variant. */
 const variantPerCheckout = (scene: (checkout: string) => Promise<Figures>): Variants => ({
-  base: () => scene(checkouts.base),
+  ...(checkouts.base !== checkouts.current && { base: () => scene(checkouts.base) }),
   current: () => scene(checkouts.current),
 });
 
