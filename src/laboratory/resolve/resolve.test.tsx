@@ -132,3 +132,20 @@ it('keeps the title card of a shared run within the player’s room', async () =
   const tops = all('div:has(> button)').map((card) => card.getBoundingClientRect().top);
   expect(tops[0]).toBeGreaterThanOrEqual(500 - playerPx);
 });
+
+it('lists the siblings beside the client oldest first', async () => {
+  await mountLaboratory({ lab: await conflictedLab(), ui });
+  await expect.poll(() => texts('[data-client=phone]')[0]).toMatch(/D2.*D3/);
+});
+
+it('has Shrink where Enlarge was', async () => {
+  await mountLaboratory({ ui });
+  const enlarge = page.getByRole('button', { name: 'Enlarge Hash ring' });
+  await expect.element(enlarge).toBeVisible();
+  const { x, y, width, height } = enlarge.element().getBoundingClientRect();
+  await enlarge.click();
+
+  const underPointer = () => document.elementFromPoint(x + width / 2, y + height / 2)?.closest('button')?.ariaLabel;
+  await expect.poll(underPointer).toBe('Shrink the hash ring');
+  expect(textProblems()).toEqual([]);
+});

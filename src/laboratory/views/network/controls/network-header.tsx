@@ -6,7 +6,8 @@ import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useTheme } from '../../common/use-theme';
 import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
-import { isNarrowStage } from '../layout/stage-layout';
+import { hasShrinkButton } from '../layout/network-mode';
+import { isNarrowStage, shrinksFromToolbar } from '../layout/stage-layout';
 import { KeyRow } from './key-row';
 
 const MAX_KEY_CHARACTERS = { wide: 24, narrow: 14 };
@@ -27,8 +28,9 @@ export function NetworkHeader({ frame, scene, view, hasTitle, toolbar }: Network
   if (frame.isCompact) return toolbar;
 
   const spacing = isNarrow ? 'gap-1.5 p-1 pl-2' : 'gap-3 px-5 py-4';
+  const shrinkRoom = hasShrinkButton(frame) && shrinksFromToolbar(frame.stage) ? 'pr-12' : '';
   return (
-    <div className={`pointer-events-none absolute inset-0 flex items-start ${spacing}`}>
+    <div className={`pointer-events-none absolute inset-0 flex items-start ${spacing} ${shrinkRoom}`}>
       {hasTitle && <KeyTitle {...{ scene, view, isNarrow }} isBesideToolbar={Boolean(toolbar)} />}
       {hasIndicator && (
         <div data-controls="" className="pointer-events-auto flex! min-w-0 max-w-64 shrink-3">

@@ -101,9 +101,16 @@ export function layoutStage(request: StageRequest): StageLayout {
   return { ...plain, ...(isWide ? sideBySide(request, area, fontPx, corners) : stacked(request, area, fontPx)) };
 }
 
-/** Where the button that shrinks the ring stands: in a corner beside the ring, which no card or client uses. */
-export function shrinkButtonBox({ ring: { width, height, centre }, network, ringArea }: StageLayout): Box {
+/** Whether the button that shrinks the ring follows the toolbar, where the figure's column had the one that enlarges it. */
+export const shrinksFromToolbar = ({ ring, network, ringArea }: StageLayout): boolean =>
+  ringArea !== undefined && ring.centre.y >= network.y && ring.width >= 900;
+
+/** Otherwise that button stands in a corner beside the ring, which no card or client uses. */
+export function shrinkButtonBox(stage: StageLayout): Box {
+  const { network, ringArea } = stage;
+  const { width, height, centre } = stage.ring;
   const size = { width: SHRINK_BUTTON_PX, height: SHRINK_BUTTON_PX };
+  if (shrinksFromToolbar(stage)) return { x: width - size.width - 2, y: 9, ...size };
   if (centre.y < network.y) return { x: width - size.width, y: network.y - size.height, ...size };
 
   const isCramped = ringArea === undefined && width < CRAMPED.width && height < CRAMPED.height;

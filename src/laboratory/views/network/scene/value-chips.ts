@@ -1,4 +1,4 @@
-import { versionColourIndex } from '#laboratory/format/version-colours.ts';
+import { compareLabels, versionColourIndex } from '#laboratory/format/version-colours.ts';
 import { versionId } from '#simulator/trace/events/causality.ts';
 import { nextVersionLabel } from '#simulator/trace/facts/version-numbers.ts';
 import { versionLabel } from '#simulator/trace/text/version-label.ts';
@@ -50,7 +50,9 @@ export function siblingChips(
   characters?: number,
 ): readonly Chip[] {
   if (siblings.length > MAX_LISTED_VERSIONS) return [neutralChip(`${siblings.length} siblings`)];
-  return siblings.map((sibling) => versionChip(view, key, sibling, { siblings, characters }));
+  return siblings
+    .map((sibling) => versionChip(view, key, sibling, { siblings, characters }))
+    .sort((a, b) => compareLabels(a.name, b.name));
 }
 
 /** A merged value takes the place of the siblings. It is not a stored version, so it has no name or colour. */
