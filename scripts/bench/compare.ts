@@ -1,8 +1,9 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,regions,start,…]
 // [--views ring,…] [--slow]. `--slow` gives the browser of every scenario a quarter of its usual CPU time.
-// `--only thousand`, `first-put` or `keystroke` takes a minute a round, and `replay`, `age`, `views`, `commands`, `demo`,
-// `whole-demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
+// `--only thousand`, `first-put`, `partition` or `keystroke` takes a minute a round, and `replay`, `age`, `views`,
+// `commands`, `demo`, `whole-demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand`
+// several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -27,6 +28,7 @@ import {
   measureViews,
   slowDownScenes,
 } from './page-scenes';
+import { measurePartitions } from './partition-scenes';
 import { measureLauncher, REPLAY_SCENES } from './replay';
 import { median } from './variants';
 
@@ -161,6 +163,12 @@ if (wanted.includes('scale'))
     'usual size': () => measureScaledCluster(checkouts.current, 1, views),
     'ten times': () => measureScaledCluster(checkouts.current, 10, views),
   });
+if (wanted.includes('partition'))
+  for (const nodes of [5, 12])
+    await compareVariants(
+      `Partitions of ${nodes} nodes`,
+      variantPerCheckout((checkout) => measurePartitions(checkout, nodes)),
+    );
 if (wanted.includes('calls'))
   for (const [name, args] of Object.entries(PROGRAMS))
     await compareVariants(
