@@ -33,7 +33,6 @@ export interface Network {
   /** The room that each card may fill. */
   readonly slots: ReadonlyMap<NodeId, Box>;
   readonly partition: PartitionShape | undefined;
-  readonly heal?: Box | undefined;
   readonly links: readonly ShownLink[];
   /** The links of stopped nodes, which are drawn only while a slice crosses them. */
   readonly dormantLinks: readonly ShownLink[];

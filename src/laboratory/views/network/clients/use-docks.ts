@@ -181,7 +181,7 @@ function solidsOf({ frame, network }: LayerProps, headings: readonly { readonly 
     if (region === undefined) return headings.length > 0 ? heading : [];
     return network.hasCards ? heading : [heading, { ...region.footer, height: heading.height }];
   });
-  return [...strips, ...frame.stage.corners, ...(network.heal ? [network.heal] : [])];
+  return [...strips, ...frame.stage.corners];
 }
 
 function surroundingsOf(
