@@ -102,7 +102,7 @@ const ONLY_IN = {
   'simulator/sandbox': ['quickjs-emscripten-core', '@jitl', 'sucrase'],
   '(simulator/sandbox|debugger/conflicts)': ['acorn'],
   'debugger/conflicts': ['diff'],
-  'simulator/interop': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
+  '([a-z]+/cli|simulator/interop|course/gradebook)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
   '(store/storage/indexeddb|simulator/lab/runs|laboratory/browser)': ['idb'],
   '(simulator/cluster|simulator/lab)': ['comlink'],
 };
