@@ -2,8 +2,8 @@
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,regions,start,…]
 // [--views ring,…] [--slow]. `--slow` gives the browser of every scenario a quarter of its usual CPU time.
 // `--only thousand`, `first-put`, `partition` or `keystroke` takes a minute a round, and `replay`, `age`, `views`,
-// `commands`, `demo`, `whole-demo`, `import`, `reopen`, `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand`
-// several.
+// `commands`, `demo`, `whole-demo`, `import`, `reopen`, `undo`, `what-if`, `launcher`, `run-for`, `long-traffic` or
+// `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -31,6 +31,7 @@ import {
 import { measurePartitions } from './partition-scenes';
 import { measureLauncher, REPLAY_SCENES } from './replay';
 import { median } from './variants';
+import { measureWhatIf, WHAT_IF_LECTURES } from './what-if-scenes';
 
 /** The arguments of program-calls.ts. Only the longest program exceeds 400,000 trace events, where hashing starts. */
 const PROGRAMS = {
@@ -187,6 +188,9 @@ if (wanted.includes('commands'))
 if (wanted.includes('reopen'))
   await compareVariants('The end of a lecture', { ...variantPerCheckout(measureReopening), Node: measureBareReplay });
 if (wanted.includes('undo')) await compareVariants('An Undo after ten lab minutes', variantPerCheckout(measureUndo));
+if (wanted.includes('what-if'))
+  for (const [name, lecture] of Object.entries(WHAT_IF_LECTURES))
+    await compareVariants(name, { current: () => measureWhatIf(root, lecture) });
 if (wanted.includes('launcher')) await compareVariants('A second npm run lab', variantPerCheckout(measureLauncher));
 if (wanted.includes('run-for'))
   await compareVariants('Three lab seconds of 10,000 nodes', variantPerCheckout(measureLargeRunFor));
