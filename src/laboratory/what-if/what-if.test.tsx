@@ -92,13 +92,16 @@ describe('the page', () => {
     await expect.poll(() => choices('Fanout')).toHaveLength(3);
   });
 
-  it('lists a request that could not be sent, and has no operator’s commands', async () => {
+  it('lists a request that could not be sent, and has no Resolve or operator’s commands', async () => {
     const lab = await createLab({ nodes: 3 });
     await lab.client('phone').put(KEY, 'pen');
     await lab.client('laptop').put(KEY, 'ink', { w: 1 });
     await lab.runFor(300);
     await lab.client('phone').get(KEY);
     await mountLaboratory({ lab, ui: { selectedKey: KEY } });
+    await expect.poll(() => button(/^Resolve/).elements()).not.toEqual([]);
+    await tryChanges({ readRepair: false });
+    await expect.poll(() => button(/^Resolve/).elements()).toEqual([]);
 
     await tryChanges({ consistency: 'cp' });
     await expect

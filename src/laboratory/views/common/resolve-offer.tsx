@@ -1,6 +1,7 @@
 // Decides where Resolve appears. Several parts of the screen may offer it, and only the best place shows it.
 import { type ReactNode, useId, useLayoutEffect } from 'react';
 import { create } from 'zustand';
+import { useShows } from '../../screen/use-screen';
 
 /** The best comes first. A client's dock may lack the room or the siblings, and the form then takes its place. */
 const PLACES = ['why', 'versions', 'chosen-client', 'client', 'form'] as const;
@@ -25,5 +26,5 @@ export function ResolveOffer({ place, children }: Pick<Offer, 'place'> & { reado
   }, [id, place]);
 
   const isBest = useOffers(({ offers }) => bestOf(offers)?.id === id);
-  return isBest ? children : null;
+  return useShows('resolve') && isBest ? children : null;
 }
