@@ -6,14 +6,12 @@ import { type ActionSlots, type Actions, createActions } from '../actions/action
 import { driveReplay } from '../playback/replay';
 import { playbackOf } from '../playback/store';
 import { type ShownView, ViewSource } from '../playback/view-source';
-import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
 import { useScreenSlots } from './screen-slots';
 
 interface LabContextValue {
   readonly lab: ObservableLab;
   readonly source: ViewSource;
   readonly actions: Actions;
-  readonly guaranteeMonitor: GuaranteeMonitor;
 }
 
 const LabContext = createContext<LabContextValue | undefined>(undefined);
@@ -35,13 +33,11 @@ export function LabProvider({ lab, leader, children }: LabProviderProps) {
       lab,
       source: new ViewSource(lab, leader),
       actions: replacedActions.get(lab)?.(slots) ?? createActions(lab, slots),
-      guaranteeMonitor: new GuaranteeMonitor(lab),
     }),
     [lab, leader, slots],
   );
   useEffect(() => parts.source.connect(), [parts]);
   useEffect(() => (leader === undefined ? driveReplay(lab, playbackOf(lab)) : undefined), [lab, leader]);
-  useEffect(() => (leader === undefined ? parts.guaranteeMonitor.connect() : undefined), [parts, leader]);
   return <LabContext value={parts}>{children}</LabContext>;
 }
 
@@ -58,12 +54,6 @@ export const useLab = (): ObservableLab => useLabContext().lab;
 export const useViewSource = (): ViewSource => useLabContext().source;
 
 export const useActions = (): Actions => useLabContext().actions;
-
-/** Returns the results of the guarantee checks at the displayed time. */
-export function useGuarantees(): GuaranteeSnapshot {
-  const { guaranteeMonitor } = useLabContext();
-  return useSyncExternalStore(guaranteeMonitor.subscribe, guaranteeMonitor.snapshot);
-}
 
 /** Returns the displayed view. Re-renders up to 8 times a second during playback, and immediately on user actions. */
 export function useView(): ShownView {

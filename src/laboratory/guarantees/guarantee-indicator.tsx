@@ -1,18 +1,29 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
 
+import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { countOf } from '#base/text/count-of.ts';
 import type { GuaranteeState } from '#simulator/checks/guarantee-status.ts';
 import type { WriteFate } from '#simulator/trace/facts/write-fate.ts';
 import { useAnnouncement } from '../announcer/announcer';
 import { Popover } from '../components/popover';
-import { useGuarantees, useViewSelector } from '../context/lab-context';
+import { useLab, useViewSelector } from '../context/lab-context';
 import { useUiStore } from '../state/ui-store';
 import { sendingLoads } from '../state/workload';
 import { GuaranteeList, STYLES, useLosses } from './guarantee-list';
+import { GuaranteeMonitor, type GuaranteeSnapshot } from './guarantee-monitor';
+
+/** Checks the guarantees while the component is mounted, and returns the results at the displayed time. */
+function useGuarantees(): GuaranteeSnapshot {
+  const lab = useLab();
+  const monitor = useMemo(() => new GuaranteeMonitor(lab), [lab]);
+  useEffect(() => monitor.connect(), [monitor]);
+  return useSyncExternalStore(monitor.subscribe, monitor.snapshot);
+}
 
 export function GuaranteeIndicator() {
-  const { guarantees, stale, without } = useGuarantees();
-  const losses = useLosses();
+  const snapshot = useGuarantees();
+  const { guarantees, stale, without } = snapshot;
+  const losses = useLosses(snapshot);
   const isOpen = useUiStore((ui) => ui.areGuaranteesOpen);
 
   const hasTraffic = useViewSelector(({ view }) => sendingLoads(view.loads).length > 0);
@@ -46,7 +57,7 @@ export function GuaranteeIndicator() {
           </button>
         }
       >
-        {(close) => <GuaranteeList onGo={close} />}
+        {(close) => <GuaranteeList snapshot={snapshot} losses={losses} onGo={close} />}
       </Popover>
     </section>
   );

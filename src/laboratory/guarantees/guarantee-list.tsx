@@ -6,10 +6,11 @@ import type { GuaranteeState } from '#simulator/checks/guarantee-status.ts';
 import { lostWrites, type WriteFate } from '#simulator/trace/facts/write-fate.ts';
 import { byLabelledName, fateText } from '#simulator/trace/story/fate-text.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
-import { useGuarantees, useLab, useViewSelector, useViewSource } from '../context/lab-context';
+import { useLab, useViewSelector, useViewSource } from '../context/lab-context';
 import { clockText } from '../format/numbers';
 import { setKey } from '../state/selected-key';
 import { showTab, useUiStore } from '../state/ui-store';
+import type { GuaranteeSnapshot } from './guarantee-monitor';
 
 interface Style {
   readonly icon: LucideIcon;
@@ -35,10 +36,14 @@ export const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
   'not-checked': { icon: CircleDashed, ink: 'text-ink-2', word: 'not checked', look: `${PLAIN} text-ink-2` },
 };
 
-/** `onGo` is called when the user follows a link to a moment or a key. */
-export function GuaranteeList({ onGo }: { readonly onGo: () => void }) {
-  const { guarantees, without } = useGuarantees();
-  const losses = useLosses();
+interface GuaranteeListProps {
+  readonly snapshot: GuaranteeSnapshot;
+  readonly losses: readonly WriteFate[];
+  /** Called when the user follows a link to a moment or a key. */
+  readonly onGo: () => void;
+}
+
+export function GuaranteeList({ snapshot: { guarantees, without }, losses, onGo }: GuaranteeListProps) {
   const isAfterReload = useViewSelector(({ view }) => view.cluster.session > 1);
 
   return (
@@ -55,8 +60,7 @@ export function GuaranteeList({ onGo }: { readonly onGo: () => void }) {
   );
 }
 
-export function useLosses(): readonly WriteFate[] {
-  const snapshot = useGuarantees();
+export function useLosses(snapshot: GuaranteeSnapshot): readonly WriteFate[] {
   const currentView = useCurrentView();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the checks' pace also limits this scan
   return useMemo(() => {

@@ -8,9 +8,9 @@ import { affectsGuarantees } from '#simulator/checks/relevant-events.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { type GuaranteeChecker, openGuaranteeChecker } from '#simulator/lab/guarantees/guarantee-checker.ts';
 import type { LabEvent } from '#simulator/trace/events/event.ts';
-import { replayProgressOf } from './runs';
-import { useUiStore } from './ui-store';
-import { traceIndexOf } from './view-at';
+import { replayProgressOf } from '../state/runs';
+import { useUiStore } from '../state/ui-store';
+import { traceIndexOf } from '../state/view-at';
 
 export interface GuaranteeSnapshot {
   /** Empty until the first result. */
