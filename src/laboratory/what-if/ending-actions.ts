@@ -9,6 +9,7 @@ import { useUiStore } from '../state/ui-store';
 import type { OtherEnding } from '../state/what-if';
 import { WATCH_ONLY } from './other-ending';
 
+const ACTED_ON_MINE = 'This action goes to My cluster. Flip to What if to replay it there too.';
 const AT_THE_END = 'This ending stops here. Flip to My cluster to go on.';
 
 export function otherEndingActions(ending: OtherEnding, slots: ActionSlots, leave: () => void): Actions {
@@ -16,6 +17,7 @@ export function otherEndingActions(ending: OtherEnding, slots: ActionSlots, leav
     name,
     (...given: never[]) => {
       leave();
+      toast(ACTED_ON_MINE, { id: 'what-if' });
       return (act as (...given: never[]) => unknown)(...given);
     },
   ]);

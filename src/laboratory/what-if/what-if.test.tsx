@@ -69,6 +69,7 @@ describe('the page', () => {
 
     await button('Get').click();
     await expect.element(page.getByRole('radio', { name: 'My cluster' })).toBeChecked();
+    await expect.element(page.getByText(/^This action goes to My cluster/).first()).toBeVisible();
     await expect.poll(() => lab.commandLog().length).toBe(3);
     expect(endingIn(useWhatIf.getState())?.lab.commandLog()).toHaveLength(2);
 

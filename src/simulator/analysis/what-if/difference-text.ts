@@ -6,7 +6,7 @@ import type { Anomaly } from '../../trace/story/anomaly-text';
 import { clientText, nodesText } from '../../trace/story/statements/wording';
 import { OUTCOME_WORDS } from '../../trace/text/outcome-words';
 import { shortKey } from '../../trace/text/short-value';
-import { countText } from '../../trace/text/units';
+import { countText, labTimeText } from '../../trace/text/units';
 import { figureText } from '../comparison/metrics';
 import type { Difference, RequestDifference } from './differences';
 import type { Repair, RequestEnd, Result, Values } from './ending';
@@ -46,10 +46,19 @@ export function captionOf(differences: readonly Difference[], key: string): stri
     outcomes.length > 0 ? [...leadingOutcomes(outcomes), ...background] : leadingMechanisms(ranked);
   if (first === undefined) return 'Nothing differs so far.';
 
-  const lead = outcomes.length > 0 ? sentenceOf(first, key) : `Same outcomes, but ${differenceText(first, key)}.`;
+  const lead = leadOf(first, outcomes.length > 0, key);
   const both = second === undefined ? lead : `${lead} ${sentenceOf(second, key)}`;
   return both.length <= MAX_CAPTION_CHARACTERS ? both : lead;
 }
+
+function leadOf(first: Difference, isOutcome: boolean, key: string): string {
+  if (first.kind === 'figure') return `Over the whole run, ${lowerFirst(differenceText(first, key))}.`;
+  // A question about gossip is often asked of a run without requests, and so without outcomes.
+  if (isOutcome || first.kind === 'false-suspicions') return sentenceOf(first, key);
+  return `Same outcomes, but ${differenceText(first, key)}.`;
+}
+
+const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 function keyOf(difference: Difference): string | undefined {
   if ('request' in difference) return difference.mine.key;
@@ -137,8 +146,12 @@ function differenceText(difference: Difference, shownKey: string): string {
       if (more.length > 0) return `${name} updated ${nodesText(more)}`;
       return `${name} did not update ${nodesText(without(difference.mine, difference.other))}`;
     }
-    case 'false-suspicions':
-      return `gossip has ${countText(difference.other, 'false suspicion')}, not ${difference.mine}`;
+    case 'false-suspicions': {
+      const { mine, other, first } = difference;
+      const count = `gossip had ${countText(other, 'false suspicion')}, not ${mine}`;
+      if (first === undefined) return count;
+      return `${count}: ${first.node} suspected ${first.of} at ${labTimeText(first.at)}${other > 1 ? ', for example' : ''}`;
+    }
     default:
       return assertUnreachable(difference);
   }

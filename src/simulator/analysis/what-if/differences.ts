@@ -4,7 +4,7 @@ import type { NodeId, RequestId } from '#base/ids.ts';
 import type { Figures } from '../../trace/traffic/figures';
 import { isSame } from '../comparison/designs';
 import { comparedValue, figureText, METRICS, type Metric } from '../comparison/metrics';
-import { type Ending, REPAIRS, type Repair, type RequestEnd, type Result, type Values } from './ending';
+import { type Ending, REPAIRS, type Repair, type RequestEnd, type Result, type Suspicion, type Values } from './ending';
 import type { Skipped } from './replay';
 
 interface Both<Fact> {
@@ -26,7 +26,7 @@ export type Difference =
   | ({ readonly kind: 'replicas' | 'stale'; readonly key: string } & Both<readonly NodeId[]>)
   | ({ readonly kind: 'hints' } & Both<readonly NodeId[]>)
   | ({ readonly kind: 'repair'; readonly repair: Repair } & Both<readonly NodeId[]>)
-  | ({ readonly kind: 'false-suspicions' } & Both<number>);
+  | ({ readonly kind: 'false-suspicions'; readonly first: Suspicion | undefined } & Both<number>);
 
 /** The figures of traffic that are compared, the most serious first. */
 const FIGURES = ['lostWrites', 'failed', 'staleReads', 'unanswered', 'siblings', 'p50Ms'] as const;
@@ -51,9 +51,7 @@ export function differencesBetween(
   // Traffic keeps changing the keys, and a suspicion depends on the timing of every message.
   const isStill = mine.figures === undefined;
   const mechanisms: readonly (Difference & Both<unknown>)[] = [
-    ...(changed.includes('fanout')
-      ? [{ kind: 'false-suspicions', mine: mine.falseSuspicions, other: other.falseSuspicions } as const]
-      : []),
+    ...(changed.includes('fanout') ? [suspicionCounts(endings)] : []),
     ...ofKeys('replicas'),
     { kind: 'hints', mine: mine.hintsFor, other: other.hintsFor },
     ...(isStill ? ofKeys('stale') : []),
@@ -72,6 +70,11 @@ export function differencesBetween(
     ...mechanisms.filter((each) => !isSame(each.mine, each.other)),
     ...requests.filter(({ kind }) => kind !== 'outcome'),
   ];
+}
+
+function suspicionCounts({ mine, other }: Both<Ending>): Difference & Both<number> {
+  const [first] = other.falseSuspicions;
+  return { kind: 'false-suspicions', mine: mine.falseSuspicions.length, other: other.falseSuspicions.length, first };
 }
 
 function requestDifferences(endings: Both<Ending>): readonly RequestDifference[] {

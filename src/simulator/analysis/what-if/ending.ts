@@ -48,6 +48,8 @@ export interface KeyEnd {
   readonly stale: readonly NodeId[];
 }
 
+export type Suspicion = Pick<EventOf<'NodeSuspected'>, 'at' | 'node' | 'of'>;
+
 export interface Ending {
   /** The user's latest requests, oldest first. */
   readonly requests: ReadonlyMap<RequestId, RequestEnd>;
@@ -56,8 +58,8 @@ export interface Ending {
   /** The replicas for which any hint was kept, and those that each kind of repair updated. */
   readonly hintsFor: readonly NodeId[];
   readonly repaired: Readonly<Record<Repair, readonly NodeId[]>>;
-  /** How often a node suspected another that had been running throughout its silence. */
-  readonly falseSuspicions: number;
+  /** The suspicions of nodes that had been running throughout their silence, oldest first. */
+  readonly falseSuspicions: readonly Suspicion[];
   /** Undefined without generated traffic. */
   readonly figures: Figures | undefined;
   readonly versionNumbers: VersionNumbers;
@@ -77,7 +79,7 @@ export function endingOf(trace: TraceLog): Ending {
     keys: new Map([...keys].map((key) => [key, keyEnd(key, view)])),
     hintsFor: distinct(events.flatMap((event) => (event.kind === 'HintStored' ? event.owner : []))),
     repaired: repairedNodes(events.filter((event) => event.kind === 'VersionStored')),
-    falseSuspicions: countFalseSuspicions(events),
+    falseSuspicions: falseSuspicionsIn(events),
     figures: view.loads.all.size > 0 ? figuresOf(view, { request: 0, repair: 0 }) : undefined,
     versionNumbers: versionNumbersOf(view.versions),
   };
@@ -128,14 +130,15 @@ function repairedNodes(stores: readonly EventOf<'VersionStored'>[]): Ending['rep
   return { 'hint-delivery': by('hint-delivery'), 'read-repair': by('read-repair'), 'anti-entropy': by('anti-entropy') };
 }
 
-function countFalseSuspicions(events: readonly LabEvent[]): number {
+function falseSuspicionsIn(events: readonly LabEvent[]): readonly Suspicion[] {
   const stoppedUntil = new Map<NodeId, number>();
-  let count = 0;
+  const suspicions: Suspicion[] = [];
   for (const event of events) {
     if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed' || event.kind === 'NodePaused')
       stoppedUntil.set(event.subject, Number.POSITIVE_INFINITY);
     else if (event.kind === 'NodeStarted' || event.kind === 'NodeResumed') stoppedUntil.set(event.subject, event.at);
-    else if (event.kind === 'NodeSuspected' && (stoppedUntil.get(event.of) ?? 0) <= event.lastRoseAt) count++;
+    else if (event.kind === 'NodeSuspected' && (stoppedUntil.get(event.of) ?? 0) <= event.lastRoseAt)
+      suspicions.push(event);
   }
-  return count;
+  return suspicions;
 }

@@ -113,7 +113,9 @@ describe('the caption', () => {
     await lab.kill('n5');
     await lab.runFor(40_000);
     expect(lab.events({ kind: 'NodeSuspected' }).length).toBeGreaterThan(0);
-    expect((await whatIf(lab, { fanout: 1 })).caption).toMatch(/gossip has [1-9]\d* false suspicions?, not 0\.$/);
+    expect((await whatIf(lab, { fanout: 1 })).caption).toMatch(
+      /^Gossip had [1-9]\d* false suspicions?, not 0: n[1-4] suspected n[1-4] at \d/,
+    );
   });
 
   it('compares traffic by its figures', async () => {
@@ -121,7 +123,9 @@ describe('the caption', () => {
     await lab.startLoad({ perSecond: 10, keys: 3 });
     await lab.partition([['n1', 'n2']]);
     await lab.runFor(3000);
-    expect((await whatIf(lab, { consistency: 'cp' })).caption).toMatch(/^Unsuccessful requests: \d+ %, not 0 %\./);
+    expect((await whatIf(lab, { consistency: 'cp' })).caption).toMatch(
+      /^Over the whole run, unsuccessful requests: \d+ %, not 0 %\./,
+    );
   });
 });
 
