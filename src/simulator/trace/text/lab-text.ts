@@ -1,4 +1,5 @@
 // Describes network events, injected faults and node lifecycle events.
+import { joinWithAnd } from '#base/text/format-list.ts';
 import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event';
 import type { EventOf } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
@@ -64,8 +65,7 @@ export const CONDUCTOR_DESCRIPTIONS: Descriptions<ConductorEvent> = {
 
   LinkCut: (event) => `The link ${event.from} → ${event.to} is cut`,
   LinkHealed: (event) => `The link ${event.from} → ${event.to} is healed`,
-  LinkChanged: (event) =>
-    `The link ${event.from} → ${event.to} now takes ${event.link.latency.minMs}–${event.link.latency.maxMs} ms, loses ${percentText(event.link.loss)} and duplicates ${percentText(event.link.duplicate)}`,
+  LinkChanged: (event) => `The link ${event.from} → ${event.to} now ${linkEffectsText(event.link)}`,
 };
 
 function clockSkewText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string {
@@ -75,4 +75,17 @@ function clockSkewText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string 
       : `is ${timeSpanText(Math.abs(offsetMs) * 1000)} ${offsetMs > 0 ? 'ahead' : 'behind'}`;
   if (driftPpm === 0) return offset;
   return `${offset} and ${driftPpm > 0 ? 'gains' : 'loses'} ${Math.abs(driftPpm)} µs each second`;
+}
+
+/** Such as `takes 250 ms and loses 10 %`. */
+export function linkEffectsText({
+  latency: { minMs, maxMs },
+  loss,
+  duplicate,
+}: EventOf<'LinkChanged'>['link']): string {
+  return joinWithAnd([
+    `takes ${minMs === maxMs ? minMs : `${minMs}–${maxMs}`} ms`,
+    ...(loss > 0 ? [`loses ${percentText(loss)}`] : []),
+    ...(duplicate > 0 ? [`duplicates ${percentText(duplicate)}`] : []),
+  ]);
 }

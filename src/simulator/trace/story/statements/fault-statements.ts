@@ -4,6 +4,7 @@ import { joinWithAnd } from '#base/text/format-list.ts';
 import type { EventOf, MessageKind, Operation } from '../../events/event';
 import type { Sides } from '../../facts/partition';
 import { describeEvent } from '../../text/describe-event';
+import { linkEffectsText } from '../../text/lab-text';
 import { MESSAGE_NAMES } from '../../text/message-names';
 import { countText } from '../../text/units';
 import type { KeyName, Wording } from './terms';
@@ -142,6 +143,6 @@ function linkChangedText(links: {
   if (extent === 'several') return `The latency or loss changes on links of ${nodesText(nodes)}.`;
 
   const { from, to } = change;
-  const text = `${describeEvent(change)}.`;
-  return extent === 'one-way' ? text : text.replace(`${from} → ${to}`, `between ${to} and ${from}`);
+  const ends = extent === 'one-way' ? `${from} → ${to}` : `between ${to} and ${from}`;
+  return `The link ${ends} now ${linkEffectsText(change.link)}.`;
 }

@@ -162,6 +162,6 @@ export const LAB_EXAMPLES: readonly Example[] = [
   [
     'lab',
     { kind: 'LinkChanged', from: node('n1'), to: node('n2'), link },
-    'The link n1 → n2 now takes 5–15 ms, loses 12.5 % and duplicates 0 %',
+    'The link n1 → n2 now takes 5–15 ms and loses 12.5 %',
   ],
 ];
