@@ -4,7 +4,6 @@ import { assert, describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '#base/ids.ts';
 import { pick, randomStream } from '#base/random.ts';
-import { sweep } from '#base/testing/sweep.ts';
 import { type Changes, designOf } from '#simulator/analysis/what-if/plan.ts';
 import { replayChanged, replayOriginal } from '#simulator/analysis/what-if/replay.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
@@ -206,20 +205,20 @@ describe('random actions, changes and Undos', () => {
     expect(await lab.traceHash()).toBe(await separate.traceHash());
   }
 
-  it.each(sweep({ whole: 30, sample: 2 }))(
-    'equal a separate replay, and leave the cluster alone: seed %i',
-    async (seed) => {
-      const untouched = await act(seed, async () => undefined);
+  async function expectBothEndings(seed: number): Promise<void> {
+    const untouched = await act(seed, async () => undefined);
 
-      const random = randomStream(seed, 'changes');
-      const watched = await act(seed, async (step) => {
-        const move = step === FIRST_CHANGE ? 'change' : pick(random, ['change', 'flip', 'flip', 'stay']);
-        if (step < FIRST_CHANGE || move === 'stay') return;
+    const random = randomStream(seed, 'changes');
+    const watched = await act(seed, async (step) => {
+      const move = step === FIRST_CHANGE ? 'change' : pick(random, ['change', 'flip', 'flip', 'stay']);
+      if (step < FIRST_CHANGE || move === 'stay') return;
 
-        await (move === 'change' ? tryChanges(pick(random, CHANGES)) : showOther());
-        await expectSeparateReplay();
-      });
-      expect(watched).toEqual(untouched);
-    },
-  );
+      await (move === 'change' ? tryChanges(pick(random, CHANGES)) : showOther());
+      await expectSeparateReplay();
+    });
+    expect(watched).toEqual(untouched);
+  }
+
+  it.for([1, 2])('equal a separate replay, and leave the cluster alone: seed %i', expectBothEndings);
+  it.for([3, 4, 5, 6, 7, 8, 9, 10, 11, 12])('so they do with seed %i', { tags: 'nightly' }, expectBothEndings);
 });
