@@ -60,6 +60,20 @@ describe('the ring during a request', () => {
     await lab.close();
   });
 
+  it('sends a merge under its name, and not with a hash, if its label reads like a sibling’s', async () => {
+    await using lab = await create({}, { seed: 1 });
+    const seat = { holder: 'ann', price: 80, meal: 'none' };
+    const { context = '' } = await lab.put(KEY, seat, { via: 'n1' });
+    for (const change of [{ price: 95 }, { meal: 'veg' }]) await lab.put(KEY, { ...seat, ...change }, { context });
+    const read = await lab.get(KEY);
+    await lab.runFor(500);
+    const mergedAt = lab.now();
+    await lab.put(KEY, { ...seat, price: 95, meal: 'veg' }, { via: 'n1', context: read.context ?? '' });
+
+    const { messages } = shownAt(lab, timeOf(lab, 'ReplicatePut', mergedAt), { ...FOLLOWED, prefersValues: true });
+    expect(messages.toSorted()).toEqual(['n1>n3 write: D4', 'n1>n4 write: D4']);
+  });
+
   it('gives a value one colour at the client, on its way and in a hint, and the next version another', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.kill('n3');

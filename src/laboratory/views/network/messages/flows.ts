@@ -116,7 +116,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     const name = followed.regionLink !== undefined && regionLink === undefined ? '' : counted;
     const isBare = look === 'bare' && count === 1 && !isOtherKey;
     const isLong = chipsText(value).length + (isBare ? 0 : name.length) > MAX_LABEL_CHARACTERS;
-    const chips = isLong && !followed.prefersValues ? value.map(onlyName) : value;
+    const chips = value.map((chip) => (chip.hasHash || (isLong && !followed.prefersValues) ? onlyName(chip) : chip));
 
     return {
       from: flight.from,

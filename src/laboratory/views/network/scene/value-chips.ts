@@ -12,6 +12,8 @@ export interface Chip {
   readonly text: string;
   /** Whether `text` is a version's whole value. */
   readonly isWhole?: boolean;
+  /** Whether `text` needs a hash to differ from another version's. */
+  readonly hasHash?: boolean;
   /** The index of its version's colour. Undefined if it stands for no version, or for several. */
   readonly colour: number | undefined;
   /** Gives a chip without a version the accent colour. */
@@ -37,9 +39,16 @@ interface ChipOptions {
 
 export function versionChip(view: ClusterView, key: string, version: Version, options: ChipOptions = {}): Chip {
   const beside = options.siblings?.map(({ value }) => value);
-  const { name, text, isWhole } = versionLabel(view.versions.get(key), version, beside, options.characters);
+  const { name, text, isWhole, ambiguous } = versionLabel(view.versions.get(key), version, beside, options.characters);
   const colour = name === undefined ? undefined : versionColourIndex(name);
-  return { name, version: version.dot && versionId(version.dot), isWhole, text, colour };
+  return {
+    name,
+    version: version.dot && versionId(version.dot),
+    isWhole,
+    text,
+    colour,
+    ...(ambiguous !== undefined && { hasHash: true }),
+  };
 }
 
 /** Returns a chip for each of one or two siblings, or one that counts them. */
