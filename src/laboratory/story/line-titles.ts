@@ -53,8 +53,10 @@ const TITLES: Titles = {
   'corruption-found': ({ node }) => `${node} finds corrupt data`,
   'memtable-filling': ({ node }) => `Sample values fill ${node}’s memtable`,
 
-  'link-cut': (cut) =>
-    cut.sides.length > 1 ? `Partition: ${sidesText(cut.regions ?? cut.sides)}` : `Cut: ${linksText(cut)}`,
+  'link-cut': (cut) => {
+    if (cut.mover !== undefined) return `${cut.mover} changes sides`;
+    return cut.sides.length > 1 ? `Partition: ${sidesText(cut.regions ?? cut.sides)}` : `Cut: ${linksText(cut)}`;
+  },
   'link-healed': (healed) => (healed.isLastCut ? 'The network heals' : `Healed: ${linksText(healed)}`),
   'link-changed': ({ extent, change: { from, to } }) =>
     `Link settings: ${extent === 'several' ? 'several links' : linksText({ pairs: 1, from, to, isBothWays: extent === 'both-ways' })}`,

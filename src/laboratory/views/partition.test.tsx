@@ -80,6 +80,7 @@ it('a card that is dragged across the line changes sides in one action, and the 
 
   expect(realSides(lab)).toBe('n1,n2,n3,n4 | n5');
   expect(faultCaptions(lab).slice(1)).toEqual(['n1 moves to the side of n2, n3 and n4, and cannot reach n5.']);
+  await expect.element(page.getByText('n1 changes sides').first()).toBeVisible();
   expect(
     new Set(
       lab
