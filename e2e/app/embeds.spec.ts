@@ -160,9 +160,9 @@ test('the embed code from the Share dialog runs in a reveal.js slide and pauses 
   // scaling.
   const node = embed.locator('[data-ring] [data-node=n2]');
   const frame = await boxOf(embed.owner());
-  const box = await boxOf(node);
+  const box = await boxOf(node.getByRole('button', { name: 'Crash n2' }));
   const scale = frame.width / 800;
-  await page.mouse.dblclick(frame.x + scale * (box.x + box.width / 2), frame.y + scale * (box.y + box.height / 2));
+  await page.mouse.click(frame.x + scale * (box.x + box.width / 2), frame.y + scale * (box.y + box.height / 2));
   await expect(node).toHaveAttribute('data-state', 'dead');
 });
 
