@@ -54,8 +54,9 @@ it('a slice cuts the links of a crashed node too, so the partition outlasts its 
 
 it('a partition and a double click on Heal move no card and no button, and crash nothing', async () => {
   const lab = await show();
-  await lab.kill('n2');
-  await lab.start('n2');
+  // The first fault brings the button. That of a node would animate its card.
+  await lab.cut('n1', 'n2');
+  await lab.heal();
   await expect.element(button('Heal')).toBeVisible();
   const places = () => corners('[data-ring] :is([data-node], [data-controls] > button)');
   const before = places();
