@@ -49,7 +49,7 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   await sellSeatTwice(lab);
   await expect.poll(figures).toEqual(['versions']);
   await expect.poll(() => texts('[data-finding]').filter((text) => before.includes(text))).toEqual([]);
-  await expect.poll(() => texts('[data-finding]')[0]).toBe('Replicas n4, n1, n5; fallbacks n2, n3');
+  await expect.poll(() => texts('[data-finding]')[0]).toBe('Replicas n4, n1, n5; fallback n3');
   await screenshot('overview-conflict');
   expect(texts('figure > p')).toEqual([
     'D2 has the higher counter for n1, and D3 for n4, so both are kept. No node has both yet.',
@@ -113,7 +113,7 @@ it('gives the stage to the large ring and to a presenter, and takes it back', as
 });
 
 it.each([
-  [1920, 950, ['versions', 'merkle']],
+  [1920, 950, ['versions']],
   [1024, 768, ['versions']],
   [390, 700, []],
   [844, 340, []],
@@ -130,4 +130,12 @@ it.each([
     await expect.poll(() => all(`[data-figure=${row.dataset.mechanism}] figure:not([aria-busy])`)).toHaveLength(1);
     expect(textProblems()).toEqual([]);
   }
+});
+
+it('opens a second figure in a tall window if the versions leave room for it', async () => {
+  const lab = await createLab();
+  for (const client of ['phone', 'laptop']) await lab.client(client).put(SEAT, client);
+  await lab.client('phone').get(SEAT);
+  await mountLaboratory({ lab, window: [1920, 950], ui: { selectedKey: SEAT } });
+  await expect.poll(figures).toEqual(['versions', 'merkle']);
 });
