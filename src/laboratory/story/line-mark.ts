@@ -1,5 +1,6 @@
 // The colour of a line's mark, which Story and the timeline share: its versions' colours, or red for a fault.
 import { versionId } from '#simulator/trace/events/causality.ts';
+import type { Beat } from '#simulator/trace/story/beat.ts';
 import type { RequestView, VersionNode, VersionsView } from '#simulator/trace/views/views.ts';
 import { versionColourIndex, versionColours } from '../format/version-colours';
 import type { StoryLine } from './story-lines';
@@ -16,12 +17,15 @@ export function versionsOfRequest(
   return dots.flatMap((dot) => (dot && all.get(key)?.versions.get(versionId(dot))) ?? []);
 }
 
+/** A link that is only slow is often part of an exercise's set-up, and the network draws it as an ordinary link. */
+function isFault({ tone, topic, statement }: Beat): boolean {
+  if (statement.kind === 'link-changed') return statement.change.link.loss > 0 || statement.change.link.duplicate > 0;
+  return tone === 'failure' || (topic === 'fault' && tone === 'waiting');
+}
+
 /** Returns a CSS background. Siblings share the mark in equal sectors. */
 export function lineMark({ request, beats }: Pick<StoryLine, 'request' | 'beats'>, versions: VersionsView): string {
-  if (request === undefined) {
-    const isFault = beats.some(({ tone, topic }) => tone === 'failure' || (topic === 'fault' && tone === 'waiting'));
-    return isFault ? RED : GREY;
-  }
+  if (request === undefined) return beats.some(isFault) ? RED : GREY;
   if (request.outcome === 'failed') return RED;
 
   const colours = versionsOfRequest(request, versions).map(
