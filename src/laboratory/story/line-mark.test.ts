@@ -12,5 +12,5 @@ it.each([
   const beats = beatsOf(lab.events()).filter(({ kind }) => kind === 'link-changed');
 
   expect(beats).toHaveLength(1);
-  expect(lineMark({ request: undefined, beats }, lab.view('versions'))).toBe(mark);
+  expect(lineMark({ beats }, lab.view('versions'))).toBe(mark);
 });
