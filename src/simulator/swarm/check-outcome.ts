@@ -77,7 +77,10 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
     ],
     undecided: verdicts.flatMap(({ violations }) => violations).length - failures.length,
     staleReads: settings.consistency === 'ap' ? recordsIn(events).records.filter(({ missed }) => missed).length : 0,
-    failureCauses: [...Map.groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [cause, all.length]),
+    failureCauses: [...Map.groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [
+      cause,
+      all.length,
+    ]),
   };
 }
 

@@ -1,5 +1,4 @@
 // Tests the referee itself: alters one field at a time in true statements, and finds the alterations that it accepts.
-import { getOrInsert } from '#base/collections.ts';
 import type { Said } from './all-checks';
 import { falseClaimsOf, type Utterance } from './referee';
 
@@ -72,8 +71,8 @@ export function tryAlterations(utterances: readonly Utterance[], limit: number):
 
     for (const [path, value] of fieldsOf(statement)) {
       const field = nameOf(statement, path);
-      const others = getOrInsert(seen, field, () => []);
-      const done = getOrInsert(trials, field, () => []);
+      const others = seen.getOrInsertComputed(field, () => []);
+      const done = trials.getOrInsertComputed(field, () => []);
       const other = done.length < limit ? alter(value, utterance, others) : undefined;
       others.push(value);
       if (other === undefined) continue;

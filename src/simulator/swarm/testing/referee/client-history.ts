@@ -1,6 +1,5 @@
 // What each client sent and was told, from the raw events. This repeats src/simulator/trace on purpose, so that the referee does
 // not share its mistakes.
-import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
 import type { Clock, Dot } from '#store/protocol/versions/clock.ts';
@@ -82,7 +81,7 @@ export class ClientHistory {
         const attempt = this.#attemptOf(event);
         const version = { id: idOf(event.dot), created: event, attempt, operation: attempt.operation };
         attempt.operation.versions.push(version);
-        getOrInsert(this.versions, event.key, () => []).push(version);
+        this.versions.getOrInsertComputed(event.key, () => []).push(version);
         return;
       }
 
@@ -100,7 +99,7 @@ export class ClientHistory {
   #attemptOf(event: { at: number; request: string; op?: string; key?: string }): Attempt {
     const { at, request } = event;
     const id = request.includes('/lab/') ? (request.split('.')[0] as string) : request;
-    const operation = getOrInsert(this.operations, id, () => ({
+    const operation = this.operations.getOrInsertComputed(id, () => ({
       id,
       op: undefined,
       key: undefined,
@@ -115,7 +114,7 @@ export class ClientHistory {
     operation.op ??= event.op;
     operation.key ??= event.key;
 
-    return getOrInsert(this.attempts, request, () => {
+    return this.attempts.getOrInsertComputed(request, () => {
       const attempt = { id: request, operation, via: undefined, received: undefined, end: undefined };
       operation.attempts.push(attempt);
       operation.oneWayUs = 0;

@@ -1,6 +1,5 @@
 // The truth at the moment of a statement, as the questions that the checks ask. A state counts if it held at any point
 // of that instant.
-import { groupBy } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { Command } from '#simulator/cluster/conductor/commands/command.ts';
 import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
@@ -57,9 +56,9 @@ export class Truth {
     readonly endsIdle: boolean,
   ) {
     this.clients = new ClientHistory(events);
-    this.eventsByKind = groupBy(events, ({ kind }) => kind);
-    this.eventsByRequest = groupBy(events, (event) => ('request' in event && event.request) || '');
-    this.recordsByKey = groupBy([...witness.records.values()], ({ key }) => key);
+    this.eventsByKind = Map.groupBy(events, ({ kind }) => kind);
+    this.eventsByRequest = Map.groupBy(events, (event) => ('request' in event && event.request) || '');
+    this.recordsByKey = Map.groupBy([...witness.records.values()], ({ key }) => key);
 
     const added = witness.commands.flatMap(({ command }) => (command.kind === 'AddNode' ? command.member : []));
     for (const { id, dc } of [...settings.nodes, ...added]) this.datacenters.set(id, dc);

@@ -1,6 +1,5 @@
 // Records what really happens in a run: the faults from its commands, and each node's disk, beliefs and messages from
 // the inputs and outputs of its state machine.
-import { getOrInsert } from '#base/collections.ts';
 import type { NodeId } from '#base/ids.ts';
 import type { Command } from '#simulator/cluster/conductor/commands/command.ts';
 import type { LabEvent } from '#simulator/cluster/wire/lab-event.ts';
@@ -64,16 +63,16 @@ export class Witness implements PlanObserver {
   readonly #adopted = new Map<string, { readonly at: number; readonly changes: number }>();
 
   state(node: NodeId): Timeline<NodeState> {
-    return getOrInsert(this.states, node, () => new Timeline<NodeState>('down'));
+    return this.states.getOrInsertComputed(node, () => new Timeline<NodeState>('down'));
   }
 
   belief(node: NodeId, of: NodeId): Timeline<Belief> {
-    const table = getOrInsert(this.#beliefs, node, () => new Map());
-    return getOrInsert(table, of, () => new Timeline(UP));
+    const table = this.#beliefs.getOrInsertComputed(node, () => new Map());
+    return table.getOrInsertComputed(of, () => new Timeline(UP));
   }
 
   knowledge(node: NodeId): Timeline<Knowledge | undefined> {
-    return getOrInsert(this.#knowledge, node, () => new Timeline<Knowledge | undefined>(undefined));
+    return this.#knowledge.getOrInsertComputed(node, () => new Timeline<Knowledge | undefined>(undefined));
   }
 
   onCommand(command: Command, at: number): void {
@@ -83,8 +82,8 @@ export class Witness implements PlanObserver {
       for (const { from, to } of command.links) {
         const link = `${from}>${to}`;
         if (command.kind === 'SetLink')
-          getOrInsert(this.links, link, () => new Timeline(undefined)).set(at, command.settings);
-        else getOrInsert(this.cuts, link, () => new Timeline(false)).set(at, command.kind === 'Cut');
+          this.links.getOrInsertComputed(link, () => new Timeline(undefined)).set(at, command.settings);
+        else this.cuts.getOrInsertComputed(link, () => new Timeline(false)).set(at, command.kind === 'Cut');
       }
     }
     if (!('node' in command)) return;
@@ -226,7 +225,7 @@ export class Witness implements PlanObserver {
     if (name.kind !== 'data' && name.kind !== 'hint') return;
 
     const owner = name.kind === 'hint' ? name.owner : undefined;
-    const record = getOrInsert(this.records, `${node} ${key}`, () => ({
+    const record = this.records.getOrInsertComputed(`${node} ${key}`, () => ({
       node,
       key: name.key,
       owner,
@@ -237,5 +236,5 @@ export class Witness implements PlanObserver {
 }
 
 function add(byKind: Map<string, Transmission[]>, transmission: Transmission): void {
-  getOrInsert(byKind, transmission.message.kind, () => []).push(transmission);
+  byKind.getOrInsertComputed(transmission.message.kind, () => []).push(transmission);
 }
