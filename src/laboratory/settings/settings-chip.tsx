@@ -22,6 +22,10 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const isSimulation = isMainRun && ownLabOf(lab).executor === 'in-process';
   const isLastWriteWins = lab.config.conflicts === 'last-write-wins' && lab.config.consistency !== 'cp';
   const brief = summarizeSettings(lab.config);
+  // The picture shows the nodes too, so their number makes way for the settings.
+  const isLong = !isSimplified && hasMode && (isLastWriteWins || isSimulation);
+  const countClass = isLong && regions < 2 ? '@max-[100rem]:sr-only' : '';
+
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
     <button
@@ -31,7 +35,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isSimplified && regions < 2 && !isSimulation ? '' : 'max-sm:hidden'}>
+        <span className={`${isSimplified && regions < 2 && !isSimulation ? '' : 'max-sm:hidden'} ${countClass}`}>
           {regions > 1 && `${regions} regions · `}
           {countOf(nodes.length, 'node')} ·{' '}
         </span>

@@ -44,7 +44,7 @@ export function TopBar({ screen }: { readonly screen: ScreenSize }) {
       </h1>
       {/* A fixed width keeps the tabs in place when the steppers appear. */}
       <div
-        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(33rem,35%)]' : 'flex-1'}`}
+        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(38rem,37%)]' : 'flex-1'}`}
       >
         {shows['settings-chip'] && <SettingsChip hasSteppers={shows['quorum-steppers']} />}
         {shows['quorum-steppers'] && <QuorumSteppers />}
