@@ -85,6 +85,8 @@ test('without a journal, disks that the browser fails to list once are not erase
     await expect(liveNodes(page)).toHaveCount(5);
     await inPage(page, (lab) => lab.put('cart', 'milk', { w: 3 }));
 
+    // For a document without an icon of its own, the browser asks for this one.
+    await page.route('**/favicon.ico', (route) => route.fulfill({ status: 204 }));
     await page.goto(`${host.address}favicon.svg`);
     await page.evaluate(async () => {
       localStorage.clear();
