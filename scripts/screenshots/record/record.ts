@@ -62,7 +62,12 @@ async function screenshotViews(browser: Browser, address: string, folder: string
     }
   }
 
-  await page.evaluate(async () => (await window.ringside?.create({}, { executor: 'in-process', seed: 1 }))?.play());
+  // On the page's own ring, n1 is a replica of all three keys.
+  await page.evaluate(
+    async (tokensPerNode) =>
+      (await window.ringside?.create({ tokensPerNode }, { executor: 'in-process', seed: 1 }))?.play(),
+    FEW_TOKENS,
+  );
   await page.goto(`${address}#stage=storage`);
   await page.setViewportSize({ width, height: 650 });
   await page.evaluate(async () => {
