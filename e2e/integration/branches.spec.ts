@@ -193,7 +193,8 @@ test.describe(() => {
     expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
 
     // The remedy for the get that went to a node that was down is no setting, so it opens a run.
-    const rejected = operations(page).nth(-2);
+    await expect(operations(page).last()).toContainText('stale');
+    const rejected = operations(page).filter({ hasText: 'failed' });
     await rejected.getByRole('button').first().click();
     await rejected.getByRole('button', { name: /^Why/ }).click();
     await page
