@@ -124,6 +124,17 @@ describe('the controls', () => {
     expect(new Set(ranges.map((range) => getComputedStyle(range).fill))).toEqual(new Set([colourIn(bar)]));
   });
 
+  it.each([
+    [65, 'Workers'],
+    [5, 'Simulation'],
+  ])('after a Simulation of %i nodes, a small new cluster has the executor %s', async (nodes, executor) => {
+    await mount(<NewClusterDialog onClose={() => undefined} />, { lab: await createLab({ nodes }) });
+    await button('Blackboard').click();
+    await page.getByText('More settings').click();
+
+    await expect.element(page.getByRole('radio', { name: executor })).toBeChecked();
+  });
+
   it('a new cluster has three tokens a node, or 16 if it is large or has regions, until the user sets a number', async () => {
     await mount(<NewClusterDialog onClose={() => undefined} />);
     await page.getByText('More settings').click();

@@ -82,9 +82,9 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     preset === undefined && lab.config.tokensPerNode !== pageTokensPerNode(lab.config.nodes),
   );
   const [seed, setSeed] = useState(String(lab.seed));
-  const [chosenExecutor, setExecutor] = useState<ExecutorName>(
-    standInReasonOf(lab) === undefined ? lab.executor : 'workers',
-  );
+  // A Simulation that the user did not choose must not pass to the next cluster, whose data a reload would erase.
+  const wasExecutorForced = standInReasonOf(lab) !== undefined || isLargeCluster(lab.config.nodes.length);
+  const [chosenExecutor, setExecutor] = useState<ExecutorName>(wasExecutorForced ? 'workers' : lab.executor);
   const [problem, setProblem] = useState<string>();
   const [starting, setStarting] = useState<AbortController>();
   useEffect(() => () => starting?.abort(), [starting]); // closing the dialog cancels the start
