@@ -6,7 +6,12 @@ import { nodeId } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { create } from '#simulator/lab/node-lab.ts';
 import { resolveFocus } from '#simulator/trace/headlines/gossip-focus.ts';
-import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '#simulator/trace/headlines/gossip-headline.ts';
+import {
+  gossipDetailText,
+  gossipHeadline,
+  gossipHeadlineText,
+  partitionHeadlineText,
+} from '#simulator/trace/headlines/gossip-headline.ts';
 import { HeartbeatHistory } from '#simulator/trace/log/heartbeat-history.ts';
 import { nodeStatus } from '../network/scene/node-status';
 import { toneOf } from './belief-squares';
@@ -31,6 +36,7 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
   const headline = gossipHeadline(state, focus);
   return {
     headline: gossipHeadlineText(headline),
+    partition: partitionHeadlineText(state, headline),
     detail: gossipDetailText(headline, state),
     isQuiet: headline.kind === 'quiet',
     done: steps.filter((step) => step.state === 'done').map(({ title }) => title),
@@ -62,6 +68,16 @@ describe('the gossip view’s headline and suspicion timeline', () => {
 
     await lab.runFor(25_000);
     expect(shown(lab).headline).toBe(`${cause}; n3 and n5 did so after its crash`);
+    await lab.close();
+  });
+
+  it('name a suspicion across a partition in one clause', async () => {
+    const lab = await started();
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(3000);
+    while (lab.events({ kind: 'SuspicionConfirmed' }).length === 0) await lab.runFor(1);
+
+    expect(shown(lab).partition).toMatch(/^A partition separates n1 and n2 from n3, n4 and n5: n\d suspects n\d$/);
     await lab.close();
   });
 

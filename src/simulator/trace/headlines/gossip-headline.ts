@@ -221,6 +221,7 @@ export function partitionHeadlineText(state: GossipState, headline: GossipHeadli
   if (finding.kind === 'partition-unnoticed') belief = 'no node has noticed yet';
   else if (finding.kind === 'sides-marked-down' && finding.isComplete)
     belief = gossipFindingText(finding).toLowerCase();
+  else if (headline.kind === 'suspected') belief = `${headline.by} suspects ${headline.subject}`;
   return `A partition separates ${split}: ${belief}`;
 }
 
