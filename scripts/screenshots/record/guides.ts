@@ -32,12 +32,24 @@ function controlsOf(page: Page) {
       await press('Put');
       await clockStopped();
     },
-    async chooseClient(name: string, via: string) {
-      await page.getByRole('tab', { name, exact: true }).click();
-      await client.getByRole('button', { name: /^via/ }).click();
-      await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${via}`) }).click();
-    },
+    chooseClient: (name: string) => page.getByRole('tab', { name, exact: true }).click(),
   };
+}
+
+/** Draws a level stroke across the network, between two nodes' cards. */
+export async function cutBetween(page: Page, upper: string, lower: string): Promise<void> {
+  const selectors = ['', `[data-node=${upper}]`, `[data-node=${lower}]`];
+  const [network, above, below] = await Promise.all(
+    selectors.map((each) => page.locator(`[data-ring] ${each}`).boundingBox()),
+  );
+  if (!network || !above || !below) throw new Error('The network is not drawn.');
+
+  const y = (above.y + above.height + below.y) / 2;
+  await page.mouse.move(below.x, y);
+  await page.mouse.down();
+  await page.mouse.move(network.x + network.width - 20, y, { steps: 40 });
+  await page.mouse.up();
+  await page.mouse.move(0, 0);
 }
 
 /** Follows docs/demonstration.md at the default speed. */
@@ -67,14 +79,15 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await clockStopped();
   await press('Play');
   await page.locator('[data-caption=hint-delivery-stored]').waitFor();
+  await page.waitForTimeout(5000); // as the guide says, or the get would ask whether to wait for the repair
 
-  await chooseClient('laptop', 'n4');
+  await chooseClient('laptop');
   await press('Get');
   await clockStopped();
-  await press('Partition');
-  await press('Create partition');
+  await cutBetween(page, 'n1', 'n5');
+  await clockStopped();
   await put('["pen","ink","cup"]');
-  await chooseClient('phone', 'n1');
+  await chooseClient('phone');
   await put('["pen","ink","map"]');
   await save('partition');
 
@@ -85,8 +98,6 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await press(/^Resolve/);
   await press('Put merged value');
   await clockStopped();
-  await page.getByRole('radio', { name: 'Versions', exact: true }).click();
-  await page.waitForTimeout(SETTLE_MS);
   await save('merge');
 
   await press('What if…');

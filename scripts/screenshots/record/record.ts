@@ -12,7 +12,13 @@ import { FEW_TOKENS } from '#simulator/lab/settings/page-tokens.ts';
 import { DEFINE_NAME, withBrowser, withSite } from '../../browsers/automation.mjs';
 import { dist, ensureBuild } from '../../build.mjs';
 import { root } from '../../install.mjs';
-import { screenshotConflict, screenshotDemonstration, screenshotFailedTest, screenshotHomework } from './guides';
+import {
+  cutBetween,
+  screenshotConflict,
+  screenshotDemonstration,
+  screenshotFailedTest,
+  screenshotHomework,
+} from './guides';
 
 /** Runs in the page: writes `keyCount` keys, then makes a partition with a write to the cart on each side. */
 async function createSiblings(lab: Lab, keyCount: number): Promise<void> {
@@ -213,22 +219,6 @@ async function send(page: Page, client: string, value?: object): Promise<void> {
   await form.getByLabel('Key').fill('seat:14C');
   if (value !== undefined) await form.getByLabel('Value').fill(JSON.stringify(value).replaceAll(',', ', '));
   await form.getByRole('button', { name: value === undefined ? 'Get' : 'Put', exact: true }).click();
-}
-
-/** Draws a level stroke across the network, between two nodes' cards. */
-async function cutBetween(page: Page, upper: string, lower: string): Promise<void> {
-  const selectors = ['', `[data-node=${upper}]`, `[data-node=${lower}]`];
-  const [network, above, below] = await Promise.all(
-    selectors.map((each) => page.locator(`[data-ring] ${each}`).boundingBox()),
-  );
-  if (!network || !above || !below) throw new Error('The network is not drawn.');
-
-  const y = (above.y + above.height + below.y) / 2;
-  await page.mouse.move(below.x, y);
-  await page.mouse.down();
-  await page.mouse.move(network.x + network.width - 20, y, { steps: 40 });
-  await page.mouse.up();
-  await page.mouse.move(0, 0);
 }
 
 async function recordHandoff(browser: Browser, address: string): Promise<void> {
