@@ -7,7 +7,7 @@ import { CENTRED, UNTRANSLATED } from '../../picture/geometry/text-fit';
 import { Arrow } from '../../picture/picture';
 import type { LayerProps } from '../cards/use-network';
 import { JOIN_COLOUR } from '../scene/join';
-import { isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
+import { hasHandedOff, keyChip, type MovingKey } from '../scene/moving-keys';
 
 /** The drawing's units: the ring's inner radius is `RADIUS`, and its centre the origin. */
 const RADIUS = 165;
@@ -109,7 +109,7 @@ function PreferenceRow({ moving: { key, to, had, has }, view }: Pick<LayerProps,
       </text>
       {hasStarted && dropped !== undefined && (
         <text y={below + 52} fill="var(--bad)" fontSize={FONT.small}>
-          {truncateMiddle(dropped, 8)} {isHeldBy(view, key, dropped) ? 'is pushed out' : 'has deleted its copy'}
+          {truncateMiddle(dropped, 8)} {hasHandedOff(view, key, dropped) ? 'has deleted its copy' : 'is pushed out'}
         </text>
       )}
     </>

@@ -11,7 +11,7 @@ import { layoutJoin } from '../layout/join-layout';
 import { joinFlows } from '../messages/flows';
 import { spritesAt } from '../messages/message-sprites';
 import { joiningNode, joinOf } from './join';
-import { movingKeys } from './moving-keys';
+import { hasHandedOff, movingKeys } from './moving-keys';
 import { chipsText } from './value-chips';
 
 const n6 = nodeId('n6');
@@ -69,6 +69,24 @@ describe('the picture of a join', () => {
         [{ id: key, status: 'replaced', word: `${deleted.length} deleted` }],
       ]);
     }
+  });
+
+  it('says that a node has handed off a key only once it has, and not if it lost the key in a wipe', async () => {
+    for (const { key, from } of samplesIn(whenBegun())) {
+      expect(hasHandedOff(whenBegun(), key, from)).toBe(false);
+      expect(hasHandedOff(lab.trace.latest(), key, from)).toBe(true);
+    }
+
+    const wiped = await create({ tokensPerNode: 3, antiEntropy: false }, { seed: 1 });
+    await wiped.put('cart:alice', 'pen');
+    await wiped.wipe('n1');
+    await wiped.addNode();
+    while (wiped.view('transfers').size === 0) await wiped.runFor(1);
+    const view = wiped.trace.latest();
+    await wiped.close();
+
+    expect(movingKeys(view, wiped.config, 'cart:alice')).toMatchObject([{ from: 'n1', has: ['n3', 'n4', 'n6'] }]);
+    expect(hasHandedOff(view, 'cart:alice', nodeId('n1'))).toBe(false);
   });
 
   it('counts only the keys that the new node has stored so far', () => {

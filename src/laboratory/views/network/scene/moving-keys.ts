@@ -27,6 +27,10 @@ const KEY_CHARACTERS = 10;
 export const isHeldBy = ({ versions }: Pick<ClusterView, 'versions'>, key: string, node: NodeId): boolean =>
   (versions.get(key)?.holders.get(node)?.holds.length ?? 0) > 0;
 
+/** Lacking the key is not enough, because the node may have missed the write or lost its disk. */
+export const hasHandedOff = (view: ClusterView, key: string, node: NodeId): boolean =>
+  view.ring.moves?.handedOffBy.has(node) === true && !isHeldBy(view, key, node);
+
 export const keyChip = (view: ClusterView, key: string): Chip =>
   neutralChip(shortKey(key, view.versions.keys(), KEY_CHARACTERS).text);
 
