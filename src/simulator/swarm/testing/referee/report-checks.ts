@@ -187,6 +187,7 @@ export const REASON_CHECKS: Checks<CheckReason> = {
     areAbandoned: abandoned.every((node) => m.commands('RemoveNode', 0).some((remove) => remove.node === node)),
     areCut: areSeparate(sides, m) && cut.every(([from, to]) => m.wasCut(from, to)),
     areLossy: lossy.every(([from, to]) => m.wasLossy(from, to)),
+    linksStillExist: ![...cut, ...lossy].flat().some((node) => m.isRemoved(node) && m.is(node, 'down')),
   }),
   'repair-not-due': ({ quietMs, neededMs }, m) => {
     const { events } = m.truth;

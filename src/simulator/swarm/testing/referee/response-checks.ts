@@ -46,7 +46,11 @@ function misses(read: Operation | undefined, write: Version | undefined, m: Mome
       const isMadeLater = write.operation.outcome === 'ok' && at > write.operation.endedAt && !isLate(each);
       return isMadeLater || dot.counter > counter || (dot.counter === counter && dot.actor > actor);
     });
-  if (!hasSeen(read.response.context, write.created.dot) && !isNewerRegister) return true;
+  // After a loss of disks, a write can replace another without having seen it.
+  const isNewerTimestamp =
+    m.settings.conflicts === 'last-write-wins' &&
+    returned.some(({ created }) => created.writtenMs > write.created.writtenMs);
+  if (!hasSeen(read.response.context, write.created.dot) && !isNewerRegister && !isNewerTimestamp) return true;
   return returned.length > 0 && returned.every(({ attempt }) => (attempt.end?.at ?? m.at) < write.operation.sentAt);
 }
 
@@ -95,9 +99,11 @@ function writeClaims(by: Nodes, m: Moment): Claims {
   const { versions = [], sentAt = 0, outcome, endedAt } = m.operation ?? {};
   // A register acknowledges a write also if it has a newer one.
   const hasNewer = (node: NodeId) => m.settings.consistency === 'cp' && m.sent('AcknowledgePut', node).length > 0;
+  // A register's write reads first, and a response to that read is no acknowledgement.
+  const acknowledgements = m.ownEvents('ReplicaAnswered').filter(({ found, at }) => found === undefined && at <= m.at);
   return {
     isAcknowledged: outcome === 'ok' && endedAt === m.at,
-    theyResponded: by.every((node) => respondersOf(m).includes(node)),
+    theyResponded: by.every((node) => acknowledgements.some(({ replica }) => replica === node)),
     theyStoredIt: by.every((node) => versions.some((version) => m.hasSeen(node, version, sentAt)) || hasNewer(node)),
   };
 }

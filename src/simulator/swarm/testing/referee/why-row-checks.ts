@@ -106,14 +106,21 @@ function hasChanged(node: NodeId, what: NodeChange, m: Moment): boolean {
 function hasPeerChanged(node: NodeId, peer: NodeId, what: PeerChange, m: Moment, until: number): boolean {
   const isCutSince = (from: NodeId, to: NodeId) =>
     m.events('LinkCut').some((cut) => cut.from === from && cut.to === to) && m.with({ at: until }).wasCut(from, to);
+  // Two directions that were cut together are named together, unless one of them was healed alone.
+  const healsOf = (from: NodeId, to: NodeId) =>
+    m.truth.events.flatMap((event) =>
+      event.kind === 'LinkHealed' && event.from === from && event.to === to ? event.at : [],
+    );
+  const isCutAlike = (from: NodeId, to: NodeId) =>
+    isCutSince(from, to) && `${healsOf(from, to)}` === `${healsOf(to, from)}`;
   const isBelievedSince = (status: string) =>
     m.witness.belief(peer, node).changeTimes.includes(m.at) && m.believes(peer, node, status);
   const isBetween = ({ from, to }: { from: NodeId; to: NodeId }) => areSame([from, to], [node, peer]);
 
   const changes: Readonly<Record<PeerChange, () => boolean>> = {
     cut: () => isCutSince(peer, node) && isCutSince(node, peer),
-    'cut-in': () => isCutSince(peer, node),
-    'cut-out': () => isCutSince(node, peer),
+    'cut-in': () => isCutSince(peer, node) && !isCutAlike(node, peer),
+    'cut-out': () => isCutSince(node, peer) && !isCutAlike(peer, node),
     healed: () => m.commands('Heal').some(({ links }) => links.some(isBetween)),
     dropped: () => m.events('MessageLost').some((loss) => isBetween(loss) && ['loss', 'hand'].includes(loss.because)),
     'ack-lost': () =>
