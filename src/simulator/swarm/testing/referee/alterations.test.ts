@@ -37,13 +37,14 @@ const VAGUER = [
   'writes-lost.writes.fate',
 ];
 
-/** These name one example, and the altered sentence can be true of another node, version, request or quorum. */
+/** These name one example, and the altered sentence can be true of another node, version, request, quorum or cause. */
 const ALSO_TRUE = [
   'datacenter-caught-up.dc',
   'disks-lost.w',
   'key-unread.key',
   'read-repair-sent.to',
   'reads-miss.reads.request',
+  'request-excused.cause',
   'routine-write.by',
   'traffic-anomaly.beat',
   'why.only-copy.version',
@@ -77,6 +78,8 @@ it('rejects a statement with one altered field', { tags: 'nightly', timeout: 600
 
   // An older version is a true base too, but one that the write had not seen is not.
   expect(trials).toContainEqual(expect.objectContaining({ field: 'why.writes.base', isAccepted: false }));
+  // A failure can have two causes, but a cause that did not hold is rejected.
+  expect(trials).toContainEqual(expect.objectContaining({ field: 'request-excused.cause', isAccepted: false }));
 });
 
 const NODE_PROBLEMS = ['replicas-down', 'partition', 'false-suspicion', 'lost-messages', 'slow-replicas'] as const;
