@@ -2,8 +2,8 @@
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,regions,start,…]
 // [--views ring,…] [--slow]. `--slow` gives the browser of every scenario a quarter of its usual CPU time.
 // `--only thousand`, `first-put`, `partition` or `keystroke` takes a minute a round, and `replay`, `age`, `views`,
-// `commands`, `demo`, `whole-demo`, `import`, `reopen`, `undo`, `what-if`, `launcher`, `run-for`, `long-traffic` or
-// `ten-thousand` several.
+// `commands`, `demo`, `whole-demo`, `import`, `reopen`, `undo`, `what-if`, `replicas`, `launcher`, `run-for`,
+// `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -30,6 +30,7 @@ import {
 } from './page-scenes';
 import { measurePartitions } from './partition-scenes';
 import { measureLauncher, REPLAY_SCENES } from './replay';
+import { measureReplicaJobsInNode, measureReplicaJobsInPage } from './replica-jobs';
 import { median } from './variants';
 import { measureWhatIf, WHAT_IF_LECTURES } from './what-if-scenes';
 
@@ -99,7 +100,7 @@ async function measureLibraryCalls(checkout: string, args: readonly string[]): P
 
 for (const cwd of Object.values(checkouts)) {
   await execaNode('scripts/build.mjs', ['--if-changed'], { cwd, stdio: 'inherit' });
-  if (['calls', 'replay', 'commands'].some((name) => wanted.includes(name)))
+  if (['calls', 'replay', 'commands', 'replicas'].some((name) => wanted.includes(name)))
     await execaNode('scripts/prepare.mjs', { cwd, stdio: 'inherit' });
 }
 if (wanted.includes('idle'))
@@ -170,6 +171,13 @@ if (wanted.includes('partition'))
       `Partitions of ${nodes} nodes`,
       variantPerCheckout((checkout) => measurePartitions(checkout, nodes)),
     );
+if (wanted.includes('replicas'))
+  for (const [place, scene] of Object.entries({ Node: measureReplicaJobsInNode, 'the page': measureReplicaJobsInPage }))
+    for (const keys of [1000, 10_000])
+      await compareVariants(
+        `Flush, compact and repair in ${place}, ${keys.toLocaleString('en')} keys`,
+        variantPerCheckout((checkout) => scene(checkout, keys)),
+      );
 if (wanted.includes('calls'))
   for (const [name, args] of Object.entries(PROGRAMS))
     await compareVariants(

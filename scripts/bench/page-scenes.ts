@@ -11,7 +11,7 @@ import { SLOWDOWN, withSlowBrowser } from './slow-browser';
 
 export type Figures = Readonly<Record<string, number>>;
 
-interface Bench {
+export interface Bench {
   readonly page: Page;
   readonly address: string;
   /** Returns the seconds that `work` takes: wall time, CPU time of all browser processes, and main-thread time. */
