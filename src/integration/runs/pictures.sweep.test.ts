@@ -74,7 +74,11 @@ function openPage(lab: ObservableLab, inspections = new Map<string, unknown>(), 
       ResultOf<Q> | undefined
     >;
 
-  const compactions = new CompactionLoader(lab.trace, { inspect, close: () => undefined });
+  const compactions = new CompactionLoader(lab.trace, {
+    inspect,
+    prepareForFuture: () => undefined,
+    close: () => undefined,
+  });
   const options = { compactions, followsRequests: recording !== undefined };
   const [narrator, onlooker] = [new Narrator(lab.trace, options), new Narrator(lab.trace, options)];
   return { lab, trace: lab.trace, inspect, compactions, narrator, onlooker, recording };

@@ -46,7 +46,11 @@ async function inspectPast<Q extends Query>(query: Q, at: LabTime): Promise<Resu
 /** Returns the view's captions, and what the live view shows with each. */
 async function narrate(key: string) {
   await lab.runFor(1);
-  const compactions = new CompactionLoader(lab.trace, { inspect: inspectPast, close: () => undefined });
+  const compactions = new CompactionLoader(lab.trace, {
+    inspect: inspectPast,
+    prepareForFuture: () => undefined,
+    close: () => undefined,
+  });
   const narrator = new Narrator(lab.trace, { compactions });
   const read = () => narrator.narrate({ key, open: { stage: 'storage', node } });
   read();

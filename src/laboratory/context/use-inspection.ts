@@ -1,5 +1,5 @@
 // A hook that queries the nodes for data that is not in the trace, such as disk contents. It is idle without a query.
-import { useEffect, useMemo, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent, useMemo, useSyncExternalStore } from 'react';
 import type { LabTime } from '#base/ids.ts';
 import type { Query } from '#simulator/lab/inspection/queries.ts';
 import { type Inspection, InspectionSource, NOT_INSPECTED } from '../state/inspection-source';
@@ -10,15 +10,31 @@ import { useLab, useViewSource } from './lab-context';
 
 const NO_SOURCE = { subscribe: () => () => undefined, snapshot: () => NOT_INSPECTED };
 
-/**
- * Returns the query's result at the displayed time, or at the fixed time `at`. Queries are compared by value. A change
- * of `epoch` discards the result and repeats the query at once, even during playback.
- */
-export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime, epoch?: string): Inspection<Q> {
+interface InspectionOptions {
+  /** A fixed time, in place of the displayed one. */
+  readonly at?: LabTime | undefined;
+  /** A change discards the result and repeats the query at once, even during playback. */
+  readonly epoch?: string | undefined;
+  /** The user's next action may lead to a query about a past time, so the run is replayed in advance. */
+  readonly expectsReplay?: boolean;
+}
+
+/** Returns the query's result at the displayed time. Queries are compared by value. */
+export function useInspection<Q extends Query>(
+  query: Q | undefined,
+  { at, epoch, expectsReplay = false }: InspectionOptions = {},
+): Inspection<Q> {
   const lab = useLab();
   const views = useViewSource();
   const past = useMemo(() => createInspector(lab), [lab]);
   useEffect(() => () => past.close(), [past]);
+
+  // A query about the past is already replaying, and must not be cancelled.
+  const isAboutPresent = useEffectEvent(() => at === undefined && views.snapshot().live);
+  useEffect(() => {
+    if (expectsReplay && isAboutPresent()) past.prepareForFuture();
+  }, [past, expectsReplay]);
+
   const text = query && JSON.stringify({ query, at, epoch });
   const source = useMemo(
     () => (text === undefined ? undefined : new InspectionSource<Q>(lab, past, JSON.parse(text).query)),

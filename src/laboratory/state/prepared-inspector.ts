@@ -17,7 +17,7 @@ export function prepareInspector(lab: ObservableLab, at: LabTime): void {
 
   const inspector = known?.inspector ?? new PastInspector(lab);
   prepared.set(lab, { at, inspector });
-  inspector.inspect({ kind: 'Records', key: '', nodes: [] }, at).catch(() => undefined); // the view reports a problem
+  inspector.prepare(at);
 }
 
 export function closePreparedInspector(lab: ObservableLab): void {
@@ -26,13 +26,17 @@ export function closePreparedInspector(lab: ObservableLab): void {
 }
 
 /** Returns an inspector that starts with the prepared replay, unless that is already past its first query. */
-export function createInspector(lab: ObservableLab): Pick<PastInspector, 'inspect' | 'close'> {
+export function createInspector(lab: ObservableLab): Pick<PastInspector, 'inspect' | 'prepareForFuture' | 'close'> {
   let own: PastInspector | undefined;
 
   return {
     inspect(query, at) {
       own ??= takePrepared(lab, at) ?? new PastInspector(lab);
       return own.inspect(query, at);
+    },
+    prepareForFuture() {
+      own ??= new PastInspector(lab);
+      own.prepareForFuture();
     },
     close: () => own?.close(),
   };

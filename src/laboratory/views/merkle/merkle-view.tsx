@@ -45,7 +45,11 @@ export function MerkleView() {
   const choice = chosen ?? {};
 
   const target = useTarget(key);
-  const shown = useMerkle(chosen, { followsKey: isLaboratory, replica: isLaboratory ? target?.node : undefined });
+  const shown = useMerkle(chosen, {
+    followsKey: isLaboratory,
+    replica: isLaboratory ? target?.node : undefined,
+    canRepair: hasActions,
+  });
   const { round, lastRound, survey, comparison, outline, pending } = shown;
   const tree = useMemo(() => {
     if (shown.scene === undefined) return undefined;

@@ -17,15 +17,25 @@ export interface ShownMerkle extends MerkleModel {
 
 const NO_CHOICE: MerkleChoice = {};
 
-/** A change of `epoch` reads the replicas again at once. */
+interface MerkleOptions extends Preference {
+  /** A change reads the replicas again at once. */
+  readonly epoch?: string;
+  /** Whether the user can start a round. It is drawn from a replay, with the replicas as it found them. */
+  readonly canRepair?: boolean;
+}
+
 export function useMerkle(
   choice = NO_CHOICE,
-  { epoch, ...preference }: Preference & { readonly epoch?: string } = {},
+  { epoch, canRepair = false, ...preference }: MerkleOptions = {},
 ): ShownMerkle {
   const moment = useMoment(useQuietView());
   const [difference, setDifference] = useChoice<MerkleComparison>(moment.selection.key);
   const { round, query } = merkleSubject(moment, choice, difference, preference);
-  const { result, pending, problem } = useInspection(query, round?.startedAt, round ? undefined : epoch);
+  const { result, pending, problem } = useInspection(query, {
+    at: round?.startedAt,
+    epoch: round ? undefined : epoch,
+    expectsReplay: canRepair,
+  });
 
   // While a new inspection is pending, keep showing the previous result, unless it belongs to another round.
   const [last, setLast] = useState<{ readonly round: string | undefined; readonly survey: MerkleSurvey }>();

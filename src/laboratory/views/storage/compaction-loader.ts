@@ -27,18 +27,31 @@ export class CompactionLoader {
   /** Resolves once all compactions that have been asked for have loaded. */
   loaded: Promise<void> = Promise.resolve();
   private waiting = 0;
+  /** The number of views that keep the replay for their next compaction. */
+  private holders = 0;
   private readonly known = new Map<string, LoadedCompaction | undefined>();
   private readonly listeners = new Set<() => void>();
 
   constructor(
     private readonly trace: TraceLog,
-    private readonly past: Pick<PastInspector, 'inspect' | 'close'>,
+    private readonly past: Pick<PastInspector, 'inspect' | 'prepareForFuture' | 'close'>,
   ) {}
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   };
+
+  /** Replays the run in advance, and keeps that replay until the returned function is called. */
+  keepReady(): () => void {
+    this.holders++;
+    if (this.waiting === 0) this.past.prepareForFuture();
+
+    return () => {
+      this.holders--;
+      this.closeIfUnused();
+    };
+  }
 
   /** Returns the compaction that ended at `at`, and starts to load it. Undefined if the trace lacks its tables. */
   get(node: NodeId, at: LabTime): LoadedCompaction | undefined {
@@ -66,13 +79,18 @@ export class CompactionLoader {
       this.past.inspect({ kind: 'Engine', node, key: 'd/', pinned }, at).catch(() => undefined);
     const before = await inspect(addTime(compaction.at, -1));
     const after = before && (await inspect(compaction.at));
-    if (--this.waiting === 0) this.past.close();
+    this.waiting--;
+    this.closeIfUnused();
 
     const excerpt = excerptOf(compaction, before, after, MAX_KEYS, pinned);
     const listed = [before, after].flatMap((contents) => contents?.tables ?? []);
     setBounded(this.known, id, { ...compaction, ...excerpt, listed, isLoading: false }, MAX_KEPT);
     this.revision++;
     for (const listener of this.listeners) listener();
+  }
+
+  private closeIfUnused(): void {
+    if (this.waiting === 0 && this.holders === 0) this.past.close();
   }
 
   /** Finds the deleted inputs in the trace, as far as it reaches back. */

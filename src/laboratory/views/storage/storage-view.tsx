@@ -129,6 +129,9 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const { watching } = usePage();
   const hasCommands = useShows('operator-commands');
   const isOperated = useShows('view-actions') && hasCommands && isInteractive && !watching;
+  const lab = useLab();
+  useEffect(() => (isOperated ? compactionsOf(lab).keepReady() : undefined), [lab, isOperated]);
+
   // An action on a node selects it, so that the view stays on that node when the key changes.
   const stay = () => useUiStore.getState().select({ selectedNode: node });
   const operate = (verb: 'flush' | 'compact') => () => {

@@ -23,7 +23,7 @@ export function useEngineSnapshot(
   const isMainDiagram = useContext(MainDiagram);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
-  const inspection = useInspection(engineQuery(asked), undefined, epoch);
+  const inspection = useInspection(engineQuery(asked), { epoch });
   const isReplaying = useUiStore(({ viewPosition }) => viewPosition !== 'live' && viewPosition.playing === true);
   const isPlaying = useViewSelector(({ live }, { transport }) => live && transport === 'playing') || isReplaying;
   const { node, key, pinned, narrated } = wanted;

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { labTime, nodeId } from '#base/ids.ts';
+import { type LabTime, labTime, nodeId } from '#base/ids.ts';
 import { unwrapValue } from '#store/protocol/value.ts';
 import type { VersionSet } from '#store/protocol/versions/version-set.ts';
 import { realClock } from '../../cluster/wall-clock';
+import type { ObservableLab } from '../api/lab-api';
 import { create } from '../node-lab';
 import { branchOf } from '../runs/branch';
 import { ReplayInspector } from './replay-inspector';
@@ -48,5 +49,43 @@ describe('lab inspection', () => {
       expect((await inspector.inspect(RECORDS, at, () => false))?.result).toEqual(result);
     }
     await lab.close();
+  });
+
+  /** Returns an inspector that has replayed up to `until`, and a count of the windows that it has run. */
+  async function replayedAhead(lab: ObservableLab, until: LabTime) {
+    const clock = { ...realClock, windows: 0, nowMs: () => clock.windows++ && 0 };
+    const inspector = new ReplayInspector(await branchOf(lab, lab.now()), clock);
+    await inspector.inspect(RECORDS, until, () => false);
+    return { inspector, clock, windowsBefore: clock.windows };
+  }
+
+  it('goes on from where it stopped when the run has gained commands', async () => {
+    await using lab = await create();
+    await lab.put('cart', 'first');
+    await lab.runFor(10_000);
+    const { inspector, clock, windowsBefore } = await replayedAhead(lab, lab.now());
+
+    await lab.put('cart', 'second');
+    const { at, result } = await lab.inspect(RECORDS);
+    inspector.load(await branchOf(lab, lab.now()));
+
+    expect((await inspector.inspect(RECORDS, at, () => false))?.result).toEqual(result);
+    expect(clock.windows - windowsBefore).toBeLessThan(windowsBefore / 4);
+  });
+
+  it('begins again if it has passed the instant of a new command', async () => {
+    await using lab = await create();
+    await lab.put('cart', 'first');
+    await lab.runFor(10_000);
+    const { inspector } = await replayedAhead(lab, labTime(lab.now() + 50_000));
+
+    await lab.put('cart', 'second');
+    await lab.runFor(100);
+    const { at, result } = await lab.inspect(RECORDS);
+    inspector.load(await branchOf(lab, lab.now()));
+
+    const replayed = await inspector.inspect(RECORDS, at, () => false);
+    expect(replayed?.result).toEqual(result);
+    expect(replayed?.lastEvent).toEqual(lab.events().findLast(({ node }) => node !== 'lab'));
   });
 });

@@ -11,12 +11,15 @@ let calls = 0;
 let last: Promise<unknown> = Promise.resolve();
 
 const inspectionWorker = {
-  /** If given, `run` replaces the run that an earlier call loaded. Returns undefined if the call was cancelled. */
+  /** If given, `run` replaces the same lab's run of an earlier call. Returns undefined if the call was cancelled. */
   inspect(run: ReplayedRun | undefined, query: Query, until: LabTime): Promise<Replayed<Query> | undefined> {
-    if (run !== undefined) inspector = new ReplayInspector(run, realClock);
     const call = ++calls;
     const isCancelled = (): boolean => call !== calls;
-    const answer = last.then(() => (isCancelled() ? undefined : inspector?.inspect(query, until, isCancelled)));
+    const answer = last.then(() => {
+      if (run !== undefined && inspector !== undefined) inspector.load(run);
+      else if (run !== undefined) inspector = new ReplayInspector(run, realClock);
+      return isCancelled() ? undefined : inspector?.inspect(query, until, isCancelled);
+    });
     last = answer.catch(() => undefined);
     return answer;
   },

@@ -1,4 +1,5 @@
 // Queries a lab's past state by replaying its run in a worker. The replay is checked against the lab's trace.
+import { isLargeCluster } from '#base/cluster-size.ts';
 import { addTime, type LabTime, labTime } from '#base/ids.ts';
 import { LabError } from '#base/lab-error.ts';
 import { realClock } from '../../cluster/wall-clock';
@@ -60,6 +61,18 @@ export class PastInspector {
     } finally {
       cancelTimeout();
     }
+  }
+
+  /** Replays up to `at` ahead of need, so that a query for that time or a later one goes on from there. */
+  prepare(at: LabTime): void {
+    this.inspect({ kind: 'Records', key: '', nodes: [] }, at).catch(() => undefined); // that query reports any problem
+  }
+
+  /** Prepares for queries about what happens next. A large cluster is left alone, because a second copy costs too much. */
+  prepareForFuture(): void {
+    const now = this.lab.now();
+    // A command can still be given at the present instant, so the replay must not include it.
+    if (now > 0 && !isLargeCluster(this.lab.config.nodes.length)) this.prepare(addTime(now, -1));
   }
 
   /** Cancels the current call and frees the replay. A later call starts a new one. */

@@ -21,9 +21,23 @@ export class ReplayInspector {
   #lastEvent: LabEvent | undefined;
 
   constructor(
-    private readonly run: ReplayedRun,
+    private run: ReplayedRun,
     private readonly clock: Pick<WallClock, 'nowMs' | 'yieldToEventLoop'>,
   ) {}
+
+  /**
+   * Replaces the run with another part of the same lab's history. The replay is kept if that only adds commands which
+   * it has yet to reach. REQUIRES: no call is running.
+   */
+  load(run: ReplayedRun): void {
+    const added = run.commands.slice(this.run.commands.length);
+    const isSameSession = run.sessions?.length === this.run.sessions?.length;
+    const continues = isSameSession && added.every(({ at }) => at >= (this.#replay?.resumeAt ?? 0));
+
+    if (continues) this.#replay?.addUpcoming(added);
+    else this.#replay = undefined;
+    this.run = run;
+  }
 
   /** Runs the query on the state just before `until`. Returns undefined if cancelled. REQUIRES: one call at a time. */
   async inspect<Q extends Query>(

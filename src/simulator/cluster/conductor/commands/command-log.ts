@@ -10,7 +10,7 @@ const MAX_LOGGED_COMMANDS = 1_000_000;
 
 export class CommandLog {
   readonly #past: LoggedCommand[] = [];
-  readonly #upcoming: readonly LoggedCommand[];
+  #upcoming: readonly LoggedCommand[];
   #taken = 0;
   readonly #links = new LinkInterner();
 
@@ -42,6 +42,11 @@ export class CommandLog {
       'log-full',
       `This run has ${MAX_LOGGED_COMMANDS} commands, which is the limit. Create a new lab.`,
     );
+  }
+
+  /** REQUIRES: the commands are in time order, and follow all others. */
+  addUpcoming(commands: readonly LoggedCommand[]): void {
+    this.#upcoming = [...this.#upcoming, ...commands];
   }
 
   append(at: LabTime, command: Command): LoggedCommand {

@@ -241,6 +241,11 @@ export class ClusterRun {
     return runSteps(checkCommands(this.#state, commands));
   }
 
+  /** Adds commands to replay. REQUIRES: a lab has logged them after the others, and none is before `resumeAt`. */
+  addUpcoming(commands: readonly LoggedCommand[]): void {
+    this.#log.addUpcoming(commands);
+  }
+
   /** Applies the commands now, in order, before any other event. REQUIRES: they have been validated. */
   apply(commands: readonly Command[]): MaybePromise<LoggedCommand[]> {
     return runSteps(this.#apply(commands));
