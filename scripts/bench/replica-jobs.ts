@@ -1,5 +1,5 @@
-// Flushes, compacts and repairs the replicas of a catalogue: from a program in Node, from one in the page, and by the
-// buttons of the views.
+// Flushes, compacts and repairs the replicas of a catalogue, from a program in Node and from one in the page. It also
+// opens the views, and presses Storage's buttons.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
@@ -64,8 +64,6 @@ export const measureReplicaJobsInPage = (checkout: string, keys: number): Promis
     const lab = await page.evaluateHandle<Lab>('window.ringside');
     await lab.evaluate(writeCatalogue, keys);
     const calls = await lab.evaluate(timeCalls);
-    // The view descends level by level only if few keys differ.
-    for (const node of ['n1', 'n3', 'n4']) await lab.evaluate((opened, from) => opened.repair(from, 'n5'), node);
     await page.waitForTimeout(SETTLE_MS);
 
     const compact = async (node: string) => {
@@ -80,11 +78,6 @@ export const measureReplicaJobsInPage = (checkout: string, keys: number): Promis
     await page.locator('[data-table]').first().waitFor();
     const [first, second] = [await compact('n3'), await compact('n4')];
     const merkle = await timeClick(bench, 'radio', 'Merkle', loadedView('merkle'));
-    await page.getByRole('button', { name: /^Cut off/ }).click();
-    await page.getByLabel('Value', { exact: true }).fill('{"stock":0}');
-    await page.getByRole('button', { name: 'Put', exact: true }).click();
-    await page.locator('[data-found]').waitFor();
-    const repair = await timeClick(bench, 'button', 'Repair now', `${loadedView('merkle')}:has([data-state=pending])`);
 
     return {
       ...calls,
@@ -95,7 +88,6 @@ export const measureReplicaJobsInPage = (checkout: string, keys: number): Promis
         'Flush now': first.flush,
         'Compact now': first.compact,
         'Compact now again': second.compact,
-        'Repair now': repair,
       }),
     };
   });
