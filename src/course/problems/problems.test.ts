@@ -130,6 +130,12 @@ it.each<[string, FormTexts]>([
   );
 });
 
+it('the last two reachable nodes of a sloppy quorum do not suspect each other', async () => {
+  const seed = 594266382;
+  const kind = getProblemKind('sloppy-quorum');
+  expect(await answersOfCluster(kind, kind.generated(seed), seed)).toEqual([['fails'], ['succeeds'], ['D→A']]);
+});
+
 it.each<[string, FormTexts, string]>([
   ['preference-list', { ...RING, nodes: 'A 5, B 5, C 9' }, 'token 5 of B already belongs to A'],
   ['preference-list', { ...RING, nodes: 'A 5, a 6' }, 'Nodes and their tokens: “a” is used twice'],

@@ -91,7 +91,8 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
     return `Fallbacks come after the home replicas, and replace the unreachable ones in order. ${home} ${hintsText}.`;
   };
   const stepFor = (hintedHandoff: boolean, say: string): Problem['steps'][number] => ({
-    scene: { config: { hintedHandoff } },
+    // With fewer gossip partners, the few reachable nodes may miss each other and suspect each other too.
+    scene: { config: { hintedHandoff, fanout: names.length } },
     setup: [
       ...down.map((node) => ({ kill: node })),
       ...(cut.length > 0 ? [{ partition: [cut] }] : []),
