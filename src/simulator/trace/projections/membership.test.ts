@@ -80,6 +80,15 @@ describe('the trace’s membership projection', () => {
     expect(memberStatus(trace)).toMatchObject({ status: 'down', confirmers: [], needed: 0 });
   });
 
+  it('keeps the time at which a peer was marked down when a later incarnation is marked down too', () => {
+    const trace = start()
+      .at(6001)
+      .by('n1', { kind: 'VerdictLearned', of: node('n3'), incarnation: 1, from: node('n4') })
+      .at(9000)
+      .by('n1', { kind: 'VerdictLearned', of: node('n3'), incarnation: 2, from: node('n2') });
+    expect(memberStatus(trace)).toMatchObject({ status: 'down', statusSince: ms(6001), incarnation: 2 });
+  });
+
   it('drops a node that was removed while down (rule 32)', () => {
     const changes = [{ kind: 'remove', node: node('n3') }] as const;
     const ring = { term: 0, epoch: 2, claimant: node('n1'), changes, change: undefined, queue: [] };

@@ -99,6 +99,8 @@ function membershipChangesFrom(
       return [[event.of, { status: 'down', statusSince: event.at, incarnation, confirmers }]];
     }
     case 'VerdictLearned': {
+      if (row?.get(event.of)?.status === 'down') return [[event.of, { incarnation: event.incarnation }]];
+
       // The node learned of the failure through gossip, so discard any confirmations that it had collected itself.
       const learned = { status: 'down', statusSince: event.at, confirmers: [], needed: 0 } as const;
       return [[event.of, { ...learned, incarnation: event.incarnation }]];

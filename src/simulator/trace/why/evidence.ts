@@ -516,8 +516,11 @@ export class Evidence {
 
   /** Notes what the coordinator believed of a node that it skipped, beside what was true. */
   private noteBelief(peer: NodeId, belief: EventOf<'RequestRefused'>['skipped'][number], at: LabTime): void {
-    const { node, because, since } = belief;
-    this.note(node, { kind: 'peer', peer, what: because === 'down' ? 'marked-down' : because, at: since as LabTime });
+    const { node, because } = belief;
+    // The coordinator reports the time of its latest verdict, but may have marked an earlier incarnation down too.
+    const entry = because === 'down' ? this.trace.atIndex(this.index).membership.get(peer)?.get(node) : undefined;
+    const since = entry?.status === 'down' ? entry.statusSince : (belief.since as LabTime);
+    this.note(node, { kind: 'peer', peer, what: because === 'down' ? 'marked-down' : because, at: since });
     this.noteContact(node, at);
 
     const truth = this.contactOf(node)?.because;
@@ -531,7 +534,7 @@ export class Evidence {
     if (settings === undefined || !this.view.nodes.has(node)) return;
 
     this.linkChanges ??= this.trace.events({ kind: 'LinkChanged', to: at });
-    for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since as LabTime, settings))
+    for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since, settings))
       this.note(node, fault);
 
     if (truth === 'suspected') this.note(node, { kind: 'state', what: 'reachable', at });
