@@ -252,7 +252,7 @@ function TableTitle({
 
   return (
     <>
-      <div className="flex h-7 shrink-0 items-center gap-2">
+      <div className={`flex h-7 shrink-0 items-center ${isRoomy ? 'gap-2' : 'gap-0.5'}`}>
         <h3 title={table.size} className="shrink-0 font-bold">
           {table.title}
         </h3>
