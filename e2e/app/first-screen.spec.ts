@@ -6,6 +6,7 @@ import {
   inPage,
   liveNodes,
   networkLink,
+  networkNode,
   nodeRow,
   openPage,
   openQuiet,
@@ -115,7 +116,8 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText('1 hint');
-  await page.getByRole('button', { name: 'Crash n2' }).dblclick();
+  await clickOnNetwork(page, networkNode(page, 'n2'));
+  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
   await expect(liveNodes(page)).toHaveCount(4);
 
   await views.getByRole('radio', { name: 'Gossip' }).click();
