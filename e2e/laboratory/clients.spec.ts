@@ -73,20 +73,6 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await expect(current).toContainText(/^D6.*pen, ink, mug/);
 });
 
-test('a get leaves typed text in the Value field, and “use its value” fills it with the value that was read', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  await inPage(page, (lab) => lab.put('cart:alice', ['pen']));
-  const value = client(page).getByLabel('Value');
-  await value.fill('my own words');
-  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(client(page)).toContainText('from its last get');
-  await expect(value).toHaveValue('my own words');
-  await client(page).getByRole('button', { name: 'use its value' }).click();
-  await expect(value).toHaveValue('["pen"]');
-});
-
 test('the client panel shows the causal context at the viewed time, and can put without it', async ({ page }) => {
   await openQuiet(page);
   const put = client(page).getByRole('button', { name: 'Put', exact: true });

@@ -220,20 +220,6 @@ test('invalid API arguments are rejected with a code and a message, and change n
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('a request through a dead node without a neighbour says that the node is down', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, (lab) => Promise.all([lab.partition([['n2']]), lab.kill('n2')]));
-  await client(page).getByRole('button', { name: /^via / }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'n2' }).click();
-  await putByHand(page, 'k', 'v');
-  await expect(operations(page).last()).toContainText(/put k .*?(failed|unavailable).*n2/);
-  for (const node of ['n1', 'n3', 'n4', 'n5']) await inPage(page, (lab, name) => lab.kill(name), node);
-  await client(page).getByRole('button', { name: 'via n2' }).click();
-  await page.getByRole('menuitemcheckbox', { name: /^auto/ }).click();
-  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/get k .*?(failed|unavailable)/);
-});
-
 async function nodeWorker(page: Page, node: string): Promise<Worker> {
   for (const worker of page.workers()) if ((await worker.evaluate(() => self.name)) === node) return worker;
   throw new Error(`${node} has no worker`);

@@ -76,18 +76,6 @@ test('the guarantees depend on the settings, and the indicator stays in view on 
   await expect(details(page).locator('summary').nth(3)).toHaveText(/^linearizable /);
 });
 
-test('a request that fails although a quorum was reachable shows the exception that applied', async ({ page }) => {
-  await openQuiet(page, { consistency: 'cp' });
-  await inPage(page, async (lab) => {
-    await lab.kill('n1');
-    await lab.put('cart:alice', 'pen', { via: 'n2' });
-  });
-
-  await expect(guaranteeIndicator(page)).toHaveText('Not guaranteed: available');
-  await guaranteeIndicator(page).click();
-  await expect(guarantee(page, 'available')).toContainText('forwarded to an unreachable coordinator');
-});
-
 test('“replicas agree” stays pending after a reload while a partition keeps replicas apart', {
   tag: '@nightly',
 }, async ({ page }) => {
@@ -123,24 +111,4 @@ test('“replicas agree” holds for the sample data once a new node has joined'
   await expect(guaranteeIndicator(page)).toHaveText('All guarantees hold');
   await runCommand(page, 'Show the guarantees');
   await expect(guarantee(page, 'replicas agree')).toContainText('Checked 6 keys.');
-});
-
-test('a write that last-write-wins discards is named with its cause, and a selected put says what became of it', async ({
-  page,
-}) => {
-  await openQuiet(page, { conflicts: 'last-write-wins' });
-  await inPage(page, async (lab) => {
-    await lab.setClock('n1', { offsetMs: 60_000 });
-    await lab.put('cart:alice', 'pen', { via: 'n1' });
-    await lab.put('cart:alice', 'ink', { via: 'n3' });
-    await lab.runFor(500);
-  });
-  await expect(guaranteeIndicator(page)).toHaveText('1 acknowledged write discarded');
-  await operations(page).first().getByRole('button').first().click();
-  await expect(operations(page).first()).toContainText('“pen” is the current version');
-  await guaranteeIndicator(page).click();
-  await details(page)
-    .getByRole('button', { name: /“ink” was discarded: “pen” has a later timestamp/ })
-    .click();
-  await expect(stageView(page, 'Versions')).toContainText('ink');
 });

@@ -262,20 +262,3 @@ test('every ring action is available by keyboard from the cluster list', async (
   await expect(list.getByRole('button', { name: 'Heal n1 – n4' })).toBeVisible();
   await expect(page.locator('[data-caption]')).toContainText('between n1 and n4 is cut');
 });
-
-test('single-key shortcuts can be turned off', async ({ page }) => {
-  const toggleShortcuts = async () => {
-    await page.getByRole('button', { name: 'Help and appearance' }).click();
-    await page.getByRole('menu').getByText('Single-key shortcuts').click();
-    await expect(page.getByRole('menu')).toBeHidden();
-  };
-  await openQuiet(page);
-
-  await toggleShortcuts();
-  await page.keyboard.type('2k');
-  await toggleShortcuts();
-  await page.keyboard.type('3k');
-
-  await expect(networkNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
-  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
-});

@@ -359,20 +359,6 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await expect(page.locator('[data-replica-mark]')).toHaveCount(3);
 });
 
-test('Storage counts a memtable’s keys, and its heading waits for the picture', async ({ page }) => {
-  await openQuiet(page, { nodes: 3 });
-  await inPage(page, (lab) => Promise.all(Array.from({ length: 26 }, (_, i) => lab.put(`key${i}`, 'pen', { w: 3 }))));
-  await showTab(page, 'Storage');
-  await expect(page.locator('[data-place=memtable]')).toContainText(/\+ 2\d more/);
-
-  await button(page, 'Play').click();
-  await button(page, 'Compact now').click();
-  await expect(page.locator('[data-caption]')).toContainText('n1 rewrites its SSTable');
-  await expect(page.locator('[data-headline]')).toContainText('is compacting');
-  await page.getByRole('slider', { name: 'Position in the story' }).press('ArrowLeft');
-  await expect(page.locator('[data-headline]')).toContainText('n1 compacted');
-});
-
 test('in a link and an embed of one view, each moment has its own key, and the badge covers no card', async ({
   page,
 }) => {

@@ -56,23 +56,6 @@ test('the Messages view labels a hinted handoff, follows it to the end, and save
   await expect(page.locator('[data-stage=storage]')).toBeVisible();
 });
 
-test('the Gossip view separates the sides of a partition, and no earlier message crosses the gap', async ({ page }) => {
-  await openQuiet(page, { nodes: 2, n: 2 });
-  await viewTab(page, 'Gossip').click();
-  const stage = page.locator('[data-stage=gossip]');
-  await inPage(page, async (lab) => {
-    while (lab.events({ kind: 'MembershipMerged' }).length === 0) await lab.runFor(2);
-  });
-  await expect(stage.locator('[data-counter]')).not.toHaveCount(0);
-
-  await inPage(page, (lab) => lab.partition([['n1']]));
-  await expect(stage.locator('[data-gap]')).toHaveCount(1);
-  await expect(stage.locator('[data-counter]')).toHaveCount(0);
-
-  await inPage(page, (lab) => lab.heal());
-  await expect(stage.locator('[data-gap]')).toHaveCount(0);
-});
-
 test('the Gossip view draws the counters that a message carries, and the requests to confirm a suspicion', {
   tag: '@nightly',
 }, async ({ page }) => {

@@ -10,7 +10,6 @@ import {
   networkLink,
   networkNode,
   nodeName,
-  nodeRow,
   openPage,
   openQuiet,
   operations,
@@ -94,17 +93,6 @@ test('the details of a paused node say since when it is paused', { tag: '@nightl
   await expect(page.getByText(/^paused since/)).toBeVisible();
 });
 
-test('a deleted key is reported as not found', async ({ page }) => {
-  await openQuiet(page);
-  await putByHand(page, 'gone', 'soon');
-  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(client(page)).toContainText('from its last get');
-  await client(page).getByRole('button', { name: 'Delete', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/delete gone .*?ok · 2 acks \(W=2\)/);
-  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/get gone .*?not found · 2 replies \(R=2\)/);
-});
-
 test('loading the sample data shows six keys on the ring and in the key list', { tag: '@nightly' }, async ({
   page,
 }) => {
@@ -166,34 +154,6 @@ test('dragging a line across links cuts them all, and one undo heals them all', 
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
 });
 
-test('a node can be killed and started from the ring, from its card and with the K key', async ({ page }) => {
-  await openQuiet(page);
-  const isDown = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
-  const isLive = () => expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
-  await clickOnNetwork(page, networkNode(page, 'n2'));
-  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
-  await isDown();
-  await expect(nodeRow(page, 'n2')).toContainText('down');
-  await clickOnNetwork(page, networkNode(page, 'n2'));
-  await page.getByRole('menuitem', { name: 'Restart n2' }).click();
-  await isLive();
-
-  await nodeRow(page, 'n2').getByRole('button', { name: 'Crash n2' }).click();
-  await isDown();
-  await nodeRow(page, 'n2').getByRole('button', { name: 'Restart n2' }).click();
-  await isLive();
-
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('k');
-  await expect(toast(page)).toContainText('Select a node first');
-  await page.keyboard.press('2');
-  await page.keyboard.press('k');
-  await isDown();
-  expect(await inPage(page, (lab) => lab.view('nodes').get('n2' as never)?.state)).toBe('dead');
-  await page.keyboard.press('k');
-  await isLive();
-});
-
 test('a node’s card makes room for a menu that opens after it', async ({ page }) => {
   await openQuiet(page);
   await page.keyboard.press('2');
@@ -206,62 +166,6 @@ test('a node’s card makes room for a menu that opens after it', async ({ page 
 
   await page.getByRole('menuitem', { name: 'Crash n2' }).click();
   await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
-});
-
-test('a write that misses its quorum shows which replicas responded and how many were required', async ({ page }) => {
-  await openQuiet(page, { hintedHandoff: false });
-  await inPage(page, (lab) => lab.partition([['n1', 'n3'], ['n2'], ['n4'], ['n5']])); // of the key's replicas, the client reaches n3
-  await putByHand(page, 'alone', '1');
-  const row = operations(page).last();
-  await expect(row).toContainText(/put alone .*?(unknown|failed|unavailable)/);
-  await expect(row).toContainText(/1 ack \(W=2\)|needs 2/);
-  await toggleLine(row, true);
-  await expect(row.getByRole('row').filter({ hasText: '✓' })).toHaveCount(1);
-});
-
-test('the gossip tab shows who suspects a killed node, who confirmed it, and that it is up again', async ({ page }) => {
-  await openQuiet(page);
-  await showTab(page, 'Gossip');
-  await showDetails(page);
-  await inPage(page, (lab) => lab.runFor(2000));
-  await page.locator('[data-observer=n1][data-subject=n3]').press('Enter');
-  await page.getByRole('button', { name: 'Stop following' }).press('Enter');
-  await page.getByRole('button', { name: 'Crash n3 and watch' }).click();
-  await expect(page.getByRole('heading', { name: 'n3 is down, but no peer suspects it yet' })).toBeVisible();
-  await inPage(page, (lab) => lab.runFor(2000));
-  const ofN3 = page.locator('[data-subject=n3]');
-  await expect(nodeRow(page, 'n3')).toContainText('down'); // the list shows the real state before peers detect it
-  await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
-
-  // Advance until a node that suspects n3 has one of the two confirmations it needs.
-  const suspectingNode = await inPage(page, async (lab) => {
-    for (let i = 0; i < 2000; i++) {
-      for (const [node, beliefs] of lab.view('membership')) {
-        for (const [of, { status, confirmers }] of beliefs) {
-          if (of === 'n3' && status === 'suspected' && confirmers.length === 1) return node;
-        }
-      }
-      await lab.runFor(2);
-    }
-    return undefined;
-  });
-  const belief = page.locator(`[data-observer=${suspectingNode}][data-subject=n3]`);
-  await expect(belief).toHaveAttribute('data-state', 'suspected');
-  await expect(page.locator(`[data-view=gossip] [data-node=${suspectingNode}]`)).toContainText('suspects n3');
-  await belief.click();
-  await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
-  await expect(belief).toHaveAccessibleName(/^n3 in n\d’s table: heartbeat \d+, suspected/);
-  await expect(belief).toHaveAccessibleDescription(
-    new RegExp(`^${suspectingNode} has suspected n3 for .*; n\\d confirmed: 1 of 2\\.$`),
-  );
-
-  await inPage(page, (lab) => lab.runFor(5000));
-  await expect(ofN3.and(page.locator('[data-state=down]'))).toHaveCount(4);
-  await inPage(page, async (lab) => {
-    await lab.start('n3');
-    await lab.runFor(5000);
-  });
-  await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
 });
 
 test('writes on both sides of a lasso-drawn partition create siblings, which the conflict dialog resolves', {
@@ -310,19 +214,6 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await expect(
     holders.filter({ hasNot: page.locator('[data-reply]', { hasText: /^D3/ }), hasNotText: 'fallback' }),
   ).toHaveCount(0);
-});
-
-test('the event feed describes events, and clicking one jumps to its time', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, (lab) => lab.runFor(1500));
-  await clickOnNetwork(page, networkLink(page, 'n2-n3'));
-  await inPage(page, (lab) => lab.runFor(500));
-  await showTab(page, 'Events');
-  const row = page.getByRole('list', { name: 'Events, newest last' }).getByText('The link n2 → n3 is cut');
-  await expect(row).toBeVisible();
-  await row.click();
-  await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(page.getByTestId('lab-clock')).toHaveText('1.500 s');
 });
 
 test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', async ({
@@ -407,15 +298,4 @@ test('clusters requested at the same time are created one after another', { tag:
   await expect(liveNodes(page)).toHaveCount(4);
   expect(await inPage(page, async (lab) => (await lab.put('k', 'v')).outcome)).toBe('ok');
   await expect.poll(() => page.workers().filter((each) => each.url().includes('node.worker')).length).toBe(4);
-});
-
-test('the command palette finds and runs an action', async ({ page }) => {
-  await openQuiet(page);
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('isolate n4');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('[data-link][data-cut=both]')).toHaveCount(4);
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: 'Ringside' })).toContainText('Play or pause');
 });

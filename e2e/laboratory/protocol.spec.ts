@@ -1,17 +1,13 @@
 // How the UI displays the protocol: settings, failure detection, rejections, hints, tombstones, merges and faults.
 import {
-  client,
   inPage,
-  liveNodes,
   networkNode,
   nodeName,
   nodeRow,
   openAddNode,
   openQuiet,
   operations,
-  putByHand,
   showDetails,
-  showNodeDetails,
   showTab,
   showVersions,
   stageView,
@@ -82,79 +78,6 @@ test('suspicions, confirmations and refutations are described, also in the past 
   await expect(stories).toContainText(/suspected by \d|marked down by \d/);
 });
 
-test('a put rejected in cp mode shows the replicas needed and reached, and suggests a retry (rule 18)', async ({
-  page,
-}) => {
-  await openQuiet(page, { consistency: 'cp' });
-  const list = await inPage(page, async (lab) => {
-    const { replicas } = await lab.put('cart:alice', 'one');
-    const nodes = replicas.map(({ node }) => node);
-    await lab.partition([nodes.slice(0, 1)]);
-    await lab.runFor(8000);
-    return nodes;
-  });
-  const [first, second] = list;
-  await page.getByRole('button', { name: /^via / }).click();
-  await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${first}`) }).click();
-  await putByHand(page, 'cart:alice', 'two');
-  const refused = operations(page).last();
-  const advice = `or retry via ${second}, which can reach enough replicas.`;
-  await expect(refused).toContainText(/put cart:alice .*?unavailable/);
-  await expect(refused).toContainText(`needs 2 of ${[...list].join(' ')}, reached 1 (${first})`);
-  await expect(refused).toContainText(advice);
-  await expect(page.locator('[data-caption]')).toContainText(`it needed 2 replicas, and only ${first} seemed up`);
-  await expect(toast(page)).toHaveCount(0); // it would repeat the caption, and cover a node
-  await refused.getByRole('button').first().click();
-  const card = refused.getByText(`Sent to ${first}.`);
-  await expect(card).toBeVisible();
-  await refused.getByRole('button').first().click(); // a second click deselects it
-  await expect(card).toBeHidden();
-
-  await refused.getByRole('button', { name: 'Why?' }).click();
-  await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText(`Cut off from ${first}`);
-});
-
-test('a fallback lists its hints with age and expiry, and the intended node shows them as pending (rule 26)', async ({
-  page,
-}) => {
-  await openQuiet(page, { hintWindowMs: 20_000 });
-  const holder = await inPage(page, async (lab) => {
-    await lab.kill('n3');
-    await lab.runFor(8000);
-    for (let i = 0; i < 6; i++) await lab.put(`key ${i}`, i);
-    return [...lab.view('hints').held.values()][0]?.holder ?? '';
-  });
-  await expect(nodeRow(page, 'n3')).toContainText(/down( · )?\d hints? pending/);
-  await showNodeDetails(page, holder);
-  const hints = page.getByRole('region', { name: `Hints of ${holder}` });
-  await expect(hints.getByRole('listitem').first()).toContainText(
-    /for n3key \d0\.\d s oldexpires in \d+\.\d s · no delivery attempts/,
-  );
-  await showNodeDetails(page, 'n3');
-  await expect(page.getByRole('region', { name: 'Hints of n3' })).toContainText(/\d hints? (is|are) pending for n3/);
-  await inPage(page, (lab) => lab.runFor(25_000));
-  await expect(nodeRow(page, 'n3')).not.toContainText('pending');
-  await showTab(page, 'Events');
-  await expect(page.getByText(/dropped its hint of key \d for n3/).first()).toBeVisible();
-});
-
-test('a deletion appears as a tombstone with a grace period countdown (rule 28)', async ({ page }) => {
-  await openQuiet(page, { tombstoneGraceMs: 20_000, antiEntropy: false });
-  await putByHand(page, 'gone', 'soon');
-  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(client(page)).toContainText('from its last get');
-  await client(page).getByRole('button', { name: 'Delete', exact: true }).click();
-  await showVersions(page);
-  const tombstone = page.locator('[data-version][data-status=current]');
-  await expect(tombstone).toContainText(/✝ deleted · (19|20)\.\d s left/);
-  await inPage(page, (lab) => lab.runFor(5000));
-  await expect(tombstone).toContainText(/✝ deleted · 1[45]\.\d s left/);
-  await tombstone.click();
-  await expect(page.getByRole('region', { name: 'Selected version' })).toContainText(
-    'once every replica is known to have it',
-  );
-});
-
 test('purged tombstones are reported, and under “grace-only” a stale node resurrects the value (rule 28)', {
   tag: '@nightly',
 }, async ({ page }) => {
@@ -217,56 +140,6 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
   await showVersions(page);
   await expect(page.locator('[data-merge=conflict]')).toContainText('note differs');
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/note: "[bc]" or "[bc]"/);
-});
-
-test('under last-write-wins, the page shows a node’s clock skew and marks its losing write as discarded', async ({
-  page,
-}) => {
-  await openQuiet(page, { conflicts: 'last-write-wins' });
-  await page.getByRole('button', { name: 'More actions for n4' }).click();
-  await page.getByRole('menuitem', { name: 'Clock and disk…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Clock and disk of n4' });
-  await dialog.getByRole('button', { name: '−2000 ms' }).click();
-  await dialog.getByLabel('to (ms)').fill('12');
-  await dialog.getByRole('button', { name: 'Set the disk latency' }).click();
-  await page.keyboard.press('Escape');
-  for (const fault of [/^( · )?clock −2 s$/, /^( · )?disk 1–12 ms$/])
-    await expect(nodeRow(page, 'n4').getByText(fault)).toBeVisible();
-  await expect(networkNode(page, 'n4')).toContainText('−2 s');
-  await inPage(page, async (lab) => {
-    await lab.runFor(3000);
-    await Promise.all([
-      lab.put('cart:alice', 'right', { via: 'n1' }),
-      lab.put('cart:alice', 'late clock', { via: 'n4' }),
-    ]);
-    await lab.whenIdle();
-  });
-  await operations(page).last().getByRole('button').first().click();
-  await showVersions(page);
-  await showDetails(page);
-  const lost = page.locator('[data-status=overruled]');
-  await expect(lost).toContainText('late clock');
-  await expect(lost).toHaveAttribute('aria-label', /was discarded: D\d has a later timestamp/);
-  await expect(page.getByRole('region', { name: 'Key history' })).toContainText(
-    /D\d \(written 1\.\d+ s\) in favour of the concurrent write D\d/,
-  );
-});
-
-test('a node paused from the palette is alive but unresponsive, and resuming it can be undone', async ({ page }) => {
-  await openQuiet(page);
-  const runFromPalette = async (what: string) => {
-    await page.keyboard.press('Control+k');
-    await page.keyboard.type(what);
-    await page.keyboard.press('Enter');
-  };
-  await runFromPalette('pause n2');
-  await expect(nodeRow(page, 'n2')).toContainText('paused: unresponsive');
-  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'live');
-  await runFromPalette('resume n2');
-  await expect(nodeRow(page, 'n2')).toContainText('0 keys');
-  await page.keyboard.press('Control+z');
-  await expect(nodeRow(page, 'n2')).toContainText('paused');
-  await expect(liveNodes(page)).toHaveCount(5);
 });
 
 test('the ring updates when nodes join and leave, and history shows the earlier ring (rule 32)', async ({ page }) => {

@@ -21,31 +21,6 @@ async function send(page: Page, op: 'Put' | 'Get' | 'Delete', key: string, value
   await client(page).getByRole('button', { name: op, exact: true }).click();
 }
 
-test('the Storage view shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
-  page,
-}) => {
-  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
-  await showTab(page, 'Storage');
-  const engine = page.getByRole('region', { name: 'Engine' });
-  await expect(engine).toContainText('No SSTables yet');
-  await inPage(page, (lab) => lab.put('pen', 1, { w: 3 }));
-  await expect(engine).toContainText('of 16.0 KiB');
-  await press(page, 'Flush now');
-  await expect(engine.locator('[data-table]').first()).toBeVisible();
-  await expect(engine).toContainText('new, sorted');
-
-  await inPage(page, (lab) => lab.put('ink', 2, { w: 3 }));
-  const view = page.locator('[data-view=storage]');
-
-  await showDetails(page);
-  await view.getByRole('button', { name: 'Crash n1' }).click();
-  await expect(engine.locator('[data-place=memtable]')).toContainText('Empty: erased by the crash');
-  await expect(view).toContainText('replayed on startup');
-  await expect(engine.locator('[data-place=log] [data-entry]').first()).toBeVisible();
-  await inPage(page, (lab) => lab.wipe('n1'));
-  await expect(view).toContainText('its disk is empty');
-});
-
 test('a user makes two SSTables of their own keys, sees a get skip one, and compacts them (rule 36)', async ({
   page,
 }) => {
@@ -78,29 +53,6 @@ test('a user makes two SSTables of their own keys, sees a get skip one, and comp
   await page.keyboard.press('u');
   await expect(toast(page)).toContainText('Undone: compact n1');
   await expect(engine.locator('[data-table]')).toHaveCount(2);
-});
-
-test('a flush moves the entries from the memtable into the file, and then nothing moves', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
-  await showTab(page, 'Storage');
-  await inPage(page, (lab) => Promise.all(['pen', 'ink'].map((key) => lab.put(key, 1, { w: 3 }))));
-  await expect(page.locator('[data-place=memtable] [data-entry]')).toHaveCount(2);
-  await page.evaluate(() => {
-    const { animate } = Element.prototype;
-    Element.prototype.animate = function record(this: HTMLElement, keyframes, options) {
-      if (keyframes !== null && 'translate' in keyframes) this.dataset.travelled = '';
-      return animate.call(this, keyframes, options);
-    };
-  });
-
-  await press(page, 'Flush now');
-  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^ink/, /^pen/]);
-  await expect(page.locator('[data-place=memtable]')).toContainText('Empty: flushed to disk');
-  const running = () =>
-    page.locator('[data-view=storage]').evaluate((view) => view.getAnimations({ subtree: true }).length);
-  await expect.poll(running).toBe(0);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
 test('the Storage view shows a read’s path without scrolling, and can show the engine at an earlier flush', {

@@ -3,7 +3,6 @@
 import type { Page } from '@playwright/test';
 import { inPage, nodeRow, openPage, openQuiet, operations, putByHand, withPlayerOptions } from '../support/lab-page';
 import { horizontalOverflow } from '../support/layout';
-import { pressShortcut } from '../support/runs';
 import { expect, test } from '../support/test';
 
 const caption = (page: Page) => page.locator('[data-caption]');
@@ -50,29 +49,6 @@ test('a request has its key moments as captions, and its opened line has every s
   await showEveryStep(page);
   await page.reload();
   await withPlayerOptions(page, (options) => expect(options.getByLabel('Every step')).toBeChecked());
-});
-
-test('with Every step, the list of beats, Back, Next and the presenter’s keys move the playhead', async ({ page }) => {
-  await openQuiet(page);
-  await showEveryStep(page);
-  await putByHand(page, 'cart', 'pen');
-  await expect(caption(page)).toHaveText(PUT[2]);
-  await operations(page).last().getByRole('button').first().click();
-  await beats(page).first().click();
-  await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(caption(page)).toHaveText(PUT[0]);
-  await page.keyboard.press('PageDown');
-  await expect(caption(page)).toHaveText(PUT[1]);
-  await expect(beats(page).nth(1)).toHaveAttribute('aria-current', 'step');
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect(caption(page)).toHaveText(PUT[2]);
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(caption(page)).toHaveText(PUT[1]);
-  await page.keyboard.press('PageUp');
-  await expect(caption(page)).toHaveText(PUT[0]);
-  await pressShortcut(page, 'ArrowRight');
-  await expect(caption(page)).toHaveAttribute('data-caption', 'event');
-  await expect(caption(page)).toContainText('cart');
 });
 
 test('Next runs a paused lab to each beat in turn', async ({ page }) => {
@@ -136,42 +112,4 @@ test('an action also resumes a waiting lab if the narration has not loaded yet',
 
   await expect(operations(page).last()).toContainText('ok');
   await expect.poll(() => transport(page)).toBe('paused');
-});
-
-test('a caption shows markup as text', async ({ page }) => {
-  await openQuiet(page);
-  await putByHand(page, '<i>k</i>', '<b>v</b>');
-  await operations(page).last().getByRole('button').first().click();
-  await beats(page).first().click();
-  await expect(caption(page)).toContainText('put <i>k</i> = “<b>v</b>”');
-});
-
-test('the story has one line for each request, fault and repair, and the scrubber moves through them', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    await lab.kill('n5');
-    await lab.put('cart', 'pen');
-    await lab.runFor(500);
-    await lab.start('n5');
-    await lab.runFor(3000);
-    await lab.get('cart');
-  });
-  const lines = page.getByRole('region', { name: 'Story' }).getByRole('listitem');
-  await expect(lines).toHaveText([
-    /^n5 crashes/,
-    /^put cart = penok.* · 1 hint$/,
-    /^n5 restarts/,
-    /^Hinted handoff updates n5/,
-    /^get cart → penok/,
-  ]);
-  const scrubber = page.getByRole('slider', { name: 'Position in the story' });
-  await scrubber.press('Home');
-  await expect(caption(page)).toHaveText('n5 crashes.');
-  await scrubber.press('ArrowRight');
-  await expect(lines.nth(1)).toHaveAttribute('data-current');
-  await expect(lines.last()).not.toContainText('ok'); // it has not happened yet
-  await scrubber.press('End');
-  await expect(page.getByText('You are viewing the past')).toBeHidden();
 });

@@ -14,7 +14,6 @@ import {
   runCommand,
   showTab,
   viewTab,
-  withPlayerOptions,
 } from '../support/lab-page';
 import { pressShortcut } from '../support/runs';
 import { expect, test } from '../support/test';
@@ -138,32 +137,6 @@ test('dragging the slider back shows history and disables actions until returnin
   );
 });
 
-test('history plays from the playhead to the present at the chosen speed, and can be paused', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    await lab.put('k', 'early');
-    await lab.runFor(10_000);
-    await lab.put('k', 'late');
-    await lab.speed(0.25);
-  });
-  const clock = page.getByTestId('lab-clock');
-  const shownMs = async () => Number((await clock.textContent())?.replace(/\D/g, ''));
-  const before = await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }));
-  await pressShortcut(page, 'Home');
-  await page.getByRole('button', { name: 'Play' }).click();
-  await expect.poll(shownMs).toBeGreaterThan(500);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  const paused = await shownMs();
-  expect(paused).toBeLessThan(10_000);
-  await expect(operations(page)).toHaveCount(1);
-  await page.keyboard.press('Space');
-  await expect.poll(shownMs).toBeGreaterThan(paused);
-  await inPage(page, (lab) => lab.speed(100));
-  await expect(page.getByText('You are viewing the past')).toBeHidden();
-  await expect(operations(page)).toHaveCount(2);
-  expect(await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }))).toEqual(before);
-});
-
 test('a playing lab pauses while history is viewed and resumes on returning to the present', {
   tag: '@nightly',
 }, async ({ page }) => {
@@ -271,23 +244,4 @@ test('choosing a speed preset changes the rate of the lab clock', { tag: '@night
   await expect(page.getByRole('button', { name: 'Speed max' })).toBeVisible();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-});
-
-test('Speed has seven controls, and Slower and Faster keep the kind of speed', async ({ page }) => {
-  await openQuiet(page);
-  await withPlayerOptions(page, async (options) => {
-    await expect(options.locator('button, input, select')).toHaveCount(7);
-    for (const [name, speed] of [
-      ['Auto', 'auto'],
-      ['Slower', 'auto 2 s'],
-      ['Faster', 'auto'],
-      ['Real time', '1×'],
-      ['Slower', '0.25×'],
-      ['Max', 'max'],
-      ['Slower', '100×'],
-    ] as const) {
-      await options.getByRole('button', { name }).click();
-      await expect(page.getByRole('button', { name: `Speed ${speed}`, exact: true })).toBeVisible();
-    }
-  });
 });

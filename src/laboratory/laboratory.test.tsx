@@ -20,6 +20,7 @@ import { RecordingLength } from './sharing/recording-text';
 import { changeForm } from './state/clients';
 import { setKey } from './state/selected-key';
 import { useUiStore } from './state/ui-store';
+import { button } from './testing/controls';
 import { createLab, mount, narration, screenshot } from './testing/mount';
 import { mountLaboratory } from './testing/mount-page';
 import { StageView } from './views/stage-view';
@@ -29,8 +30,6 @@ import { VersionsView } from './views/versions/versions-view';
 // What the laboratory's controls pass on to the lab and to the views.
 describe('the controls', () => {
   const KEY = 'cart:alice';
-
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
 
   it.each([
     [true, ['pen']],

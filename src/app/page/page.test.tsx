@@ -24,6 +24,7 @@ import { openRuns } from '#laboratory/state/open-run.ts';
 import { useRuns } from '#laboratory/state/runs.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
 import { recordViewHistory, withoutHistoryEntry } from '#laboratory/state/view-history.ts';
+import { button } from '#laboratory/testing/controls.ts';
 import { createLab, mount, screenshot } from '#laboratory/testing/mount.tsx';
 import { boxesOverlap } from '#laboratory/views/picture/geometry/label-placement.ts';
 import { validateScenario } from '#simulator/analysis/comparison/comparison.ts';
@@ -42,7 +43,6 @@ describe('notices', () => {
   const PICTURE = '[data-node], [data-card], [data-ring-client], [data-figure], [data-rows]';
   const ADVICE = 'The write will be sent when the history before the reload is restored. Try again afterwards.';
 
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
   const boxesOf = (selector: string) =>
     [...document.querySelectorAll(selector)].map((each) => each.getBoundingClientRect());
 
@@ -137,8 +137,6 @@ describe('notices', () => {
 });
 
 describe('Undo', () => {
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
-
   const commands = () =>
     useRuns
       .getState()
@@ -229,8 +227,6 @@ function TwoPages({ first, second }: { readonly first: ReactNode; readonly secon
 
 // What moving between pages and views does to the title, the address and failed downloads.
 describe('navigation', () => {
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
-
   it('the tab’s title follows a page that changes under the same header', async () => {
     const header = (title: string) => <PageHeader title={title}>{title}</PageHeader>;
     await mount(<TwoPages first={header('Quorums')} second={header('Gossip')} />);

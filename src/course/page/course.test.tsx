@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { labTime } from '#base/ids.ts';
 import { useUiStore } from '#laboratory/state/ui-store.ts';
+import { button } from '#laboratory/testing/controls.ts';
 import { type MountOptions, mount, textProblems } from '#laboratory/testing/mount.tsx';
 import { CHAPTER_NAMES } from '../content/lessons/chapter-names';
 import { parseAddressFields } from '../problems/kinds/parse-address';
@@ -170,7 +171,6 @@ describe('the order of a step', () => {
       each.checkVisibility(),
     );
   const nameOf = (element: Element) => element.ariaLabel ?? element.textContent;
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
 
   async function openChapter(name: string, step: number, options?: MountOptions): Promise<void> {
     await mountWithCourse(options);

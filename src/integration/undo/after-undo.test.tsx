@@ -26,11 +26,10 @@ import { setRequestLevel } from '#laboratory/state/request-quorum.ts';
 import { labOf, MAIN_RUN, shownRun, showRun, useRuns } from '#laboratory/state/runs.ts';
 import { askWhy, openDialog, useUiStore } from '#laboratory/state/ui-store.ts';
 import { useWorkload } from '#laboratory/state/workload.ts';
+import { button } from '#laboratory/testing/controls.ts';
 import { createLab, mount } from '#laboratory/testing/mount.tsx';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { captureRun, endOfRun, type Run } from '#simulator/lab/runs/run-file.ts';
-
-const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 function shownLab(): ObservableLab {
   const lab = labOf(useRuns.getState().shown);

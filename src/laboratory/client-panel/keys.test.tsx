@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { AddNodeDialog } from '../membership/add-node-dialog';
+import { button } from '../testing/controls';
 import { createLab, mount, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
-const button = (name: string) => page.getByRole('button', { name, exact: true });
 const field = (name: string) => page.getByRole('textbox', { name, exact: true });
 const shownKey = () => all('[data-network-key]')[0]?.dataset.networkKey;
 const row = () => all('[aria-label="Recent keys"] button').map((each) => each.getAttribute('aria-label'));

@@ -15,11 +15,11 @@ import { plugClient } from '../state/plugs';
 import { followProgramKeys } from '../state/program-key';
 import { labOf, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
+import { button } from '../testing/controls';
 import { createLab, narration, nextCaption, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
-const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const field = (name: string) => page.getByRole('textbox', { name, exact: true });
 const caption = () => all('[data-caption]')[0]?.textContent;
 const keys = () => [all('[data-about]')[0]?.dataset.about, useUiStore.getState().selectedKey];

@@ -4,7 +4,7 @@
 // may move a node, nor may a slice, and a client moves only if it is dragged, or if its request enters elsewhere.
 
 import { expect, it, vi } from 'vitest';
-import { type Locator, locators, page, userEvent } from 'vitest/browser';
+import { page, userEvent } from 'vitest/browser';
 import { labTime, nodeId } from '#base/ids.ts';
 import { randomStream } from '#base/random.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
@@ -15,6 +15,7 @@ import { LabPage } from '../page/lab-page';
 import { setKey } from '../state/selected-key';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { clientProblems, drawnSideOf, isPluggedInto, partitionProblems } from '../testing/client-checks';
+import { networkNode } from '../testing/controls';
 import { createLab, mount, textProblems } from '../testing/mount';
 import { dragInNetwork, middleOf } from '../testing/network-pointer';
 
@@ -34,14 +35,6 @@ const MAX_LINKED_NODES = 12;
 const LAPTOP = [1366, 650] as const;
 const WINDOWS = [LAPTOP, [1920, 950], [390, 700], [844, 340]] as const;
 const TRAFFIC_STEP = 22;
-
-// The locator that Vitest derives from an element has its text, which changes while a client is dragged over it.
-locators.extend({ getByNode: (node) => `[data-node=${node}]` });
-declare module 'vitest/browser' {
-  interface LocatorSelectors {
-    getByNode(node: string): Locator;
-  }
-}
 
 const all = (selector: string, within: ParentNode = document) => [...within.querySelectorAll<HTMLElement>(selector)];
 const finding = (name: string) => all(`[data-mechanism=${name}] [data-finding]`)[0]?.textContent ?? '';
@@ -312,7 +305,8 @@ async function playRandomRun(
     if (drags || ['click', 'slice', 'cross', 'heal'].includes(action)) useUiStore.setState({ keptFigure: undefined });
     if (drags) {
       const node = pick(running);
-      await userEvent.dragAndDrop(grip, page.getByNode(node));
+      // The locator that Vitest derives from an element has its text, which changes while a client is dragged over it.
+      await userEvent.dragAndDrop(grip, networkNode(node));
       plugs.set(client, node);
     }
     const canSlice = action === 'slice' && nodes.length <= MAX_LINKED_NODES;

@@ -5,6 +5,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { elementsToSvg, pictureParts } from '../image-export/element-to-svg';
 import { setKey } from '../state/selected-key';
+import { button } from '../testing/controls';
 import { createLab, narration, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 
@@ -16,7 +17,6 @@ const PICTURE_OBJECTS = '[data-card] [aria-haspopup], [data-client] [aria-presse
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
 const figures = () => all('[data-figure]').map(({ dataset }) => dataset.figure);
-const button = (name: string) => page.getByRole('button', { name, exact: true });
 const boxOf = (selector: string) => all(selector)[0]?.getBoundingClientRect().toJSON();
 
 async function sellSeatTwice(lab: ObservableLab) {

@@ -10,12 +10,12 @@ import { beatsOf } from '#simulator/trace/story/story.ts';
 import { actionBefore } from '../state/action-history';
 import { useUiStore } from '../state/ui-store';
 import { drawnSideOf } from '../testing/client-checks';
+import { button } from '../testing/controls';
 import { createLab } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 import { dragInNetwork, middleOf } from '../testing/network-pointer';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
-const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const card = (node: string) => `[data-ring] [data-node=${node}]`;
 const realSides = (lab: ObservableLab) => exactSidesOf(lab.trace.latest()).join(' | ');
 const drawnSides = (cards = '[data-ring] [data-node]') =>

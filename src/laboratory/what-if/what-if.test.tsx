@@ -15,6 +15,7 @@ import { NO_GUIDANCE, setGuidance } from '../guidance/guidance';
 import { labOf, MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { endingIn, useWhatIf } from '../state/what-if';
+import { button } from '../testing/controls';
 import { createLab, mount, narration, textProblems } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 import { cancelReplay, closeWhatIf, returnToMine, showOther, tryChanges } from './flip';
@@ -23,7 +24,6 @@ import { runOf } from './other-ending';
 const KEY = 'cart:alice';
 const STRICT = { consistency: 'ap', hintedHandoff: false };
 
-const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const panel = () => page.getByRole('region', { name: 'What if', exact: true });
 const choices = (row: string) => panel().getByRole('group', { name: row, exact: true }).getByRole('button').elements();
 const textsOf = (selector: string) => [...document.querySelectorAll(selector)].map((each) => each.textContent);

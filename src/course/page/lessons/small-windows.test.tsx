@@ -4,6 +4,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { cdp, page } from 'vitest/browser';
 import { currentHash } from '#laboratory/browser/address.ts';
+import { button } from '#laboratory/testing/controls.ts';
 import { screenshot, textProblems } from '#laboratory/testing/mount.tsx';
 import {
   findClippedTexts,
@@ -31,7 +32,6 @@ const FOOTER = '[data-lesson-footer]';
 /** It has questions and a problem, and its runs are short. */
 const CHAPTER_IN_CI = 'quorum-overlap';
 
-const button = (name: string) => page.getByRole('button', { name, exact: true });
 const all = (selector: string) => [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility());
 
 /** A touch screen has larger buttons. */

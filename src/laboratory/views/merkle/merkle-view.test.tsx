@@ -8,13 +8,13 @@ import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { ConfigInput } from '../../context/page-context';
 import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
+import { button } from '../../testing/controls';
 import { createLab, type MountOptions, narration, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 
 const BLACKBOARD = { nodes: 3, merkleBuckets: 4, hintedHandoff: false };
 const FRUIT = 'apple banana cherry date elder fig grape kiwi lemon mango olive peach'.split(' ');
 
-const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(`[data-view=merkle] ${selector}`)];
 const textOf = (selector: string) => () => all(selector)[0]?.textContent;
 const headline = textOf('[data-headline]');

@@ -4,11 +4,11 @@ import { cdp, page, userEvent } from 'vitest/browser';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { MainDiagram } from '../../screen/use-screen';
 import { useUiStore } from '../../state/ui-store';
+import { button } from '../../testing/controls';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 import { StorageView } from './storage-view';
 
-const button = (name: string) => page.getByRole('button', { name, exact: true });
 const texts = (selector: string) =>
   [...document.querySelectorAll(selector)].map(({ textContent }) => textContent.trim());
 const view = () => document.querySelector('[data-view=storage]') ?? document.body;
