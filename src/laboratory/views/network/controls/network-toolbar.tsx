@@ -47,6 +47,8 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
+  const hasNodeMenu = isFull && !hasAllCards && !hasRegions;
+  const isCrowded = isSmall && hasNodeMenu; // the Traffic view has the button that this leaves out
   const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
   const hasWrite = lab.commandLog().some(({ command }) => command.kind === 'Request' && command.request.op !== 'get');
   const hasRedo = redoLabel(lab) !== undefined;
@@ -65,7 +67,7 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
       >
         <RedoButton {...look} />
         {hasUndo && <UndoButton {...look} />}
-        {isFull && !hasAllCards && !hasRegions && (
+        {hasNodeMenu && (
           <Menu trigger={<Button {...look}>All nodes</Button>}>
             {hosts.map((node) => (
               <MenuItem key={node} hint={nodeStatus(node, view).text} onSelect={() => select({ selectedNode: node })}>
@@ -106,7 +108,7 @@ export function NetworkToolbar({ frame, scene, network, view }: NetworkToolbarPr
             Heal
           </Button>
         )}
-        {hasTrafficButton && <TrafficButton {...look} />}
+        {hasTrafficButton && !isCrowded && <TrafficButton {...look} />}
       </div>
     </>
   );
