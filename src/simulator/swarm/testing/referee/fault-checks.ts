@@ -227,13 +227,16 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
   'tables-out-of-range': ({ node, key, tables }, m) => {
     const record = `d/${key.name}`;
     const reads = m.described('ReadServed').filter((read) => read.node === node && read.key === record);
-    const known = [
-      ...m.events('EngineRecovered').flatMap((event) => (event.node === node ? event.tables : [])),
-      ...m.events('TableWritten').filter((event) => event.node === node),
-      ...m.events('CompactionEnded').flatMap((event) => (event.node === node ? event.outputs : [])),
-    ];
-    const isOutside = (table: number) =>
-      known.some((each) => each.table === table && (record < each.smallest || record > each.largest));
+    const known = m.truth.events.flatMap((event) => {
+      if (event.node !== node || event.at > m.at) return [];
+      if (event.kind === 'EngineRecovered') return event.tables;
+      if (event.kind === 'CompactionEnded') return event.outputs;
+      return event.kind === 'TableWritten' ? [event] : [];
+    });
+    const isOutside = (table: number) => {
+      const range = known.findLast((each) => each.table === table); // a new disk uses the numbers again
+      return range !== undefined && (record < range.smallest || record > range.largest);
+    };
     return {
       reachesTheDisk: reads.some(({ memtable }) => memtable === 'miss'),
       areNotSearched: reads.every((read) => read.tables.every(({ table }) => !tables.includes(table))),

@@ -41,8 +41,8 @@ it.each([
   44689, 55635, 56774, 57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 7710833, 7710880, 8400136,
   8400503, 8400683, 8600725, 9500065, 9500124, 9500154, 9500189, 9500221, 9500349, 9500600, 9601172, 9602315, 9602725,
   9700130, 9700474, 9700864, 9700974, 9800057, 9801874, 9802555, 9803039, 9804094, 9804170, 9805304, 9806630, 9806689,
-  9807337, 9808622, 9808643, 9810086, 9810102, 9811256, 9902334, 9950357, 9950894, 594266378, 1047932737, 1047933074, 1138824855,
-  1138825658,
+  9807337, 9808622, 9808643, 9810086, 9810102, 9811256, 9902334, 9950357, 9950894, 594266378, 594266419, 594266485,
+  1047932737, 1047933074, 1138824855, 1138825658,
 ])('finds no false statement in the saved plan %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
 });
@@ -89,6 +89,16 @@ it('rejects “not read since the last fault” while a key has been', () => {
   const statement = { kind: 'key-unread', key: 'k1' } as const;
   expect(claimsAgainst(statement, end.with({ at: 3_500_000 }))).toEqual(['isUnread']);
   expect(claimsAgainst(statement, end)).toEqual([]); // a full disk has had room again since
+});
+
+it('rejects “outside the key range” for an SSTable whose range has the key', () => {
+  const { utterances } = hearPlan(savedStoryPlan(594266485));
+  const { statement, moment } =
+    utterances.find((each) => each.statement.kind === 'tables-out-of-range') ?? expect.unreachable();
+  expect(claimsAgainst(statement, moment)).toEqual([]);
+
+  for (const table of moment.events('TableWritten', 0)) Object.assign(table, { smallest: 'd/', largest: 'd/z' });
+  expect(claimsAgainst(statement, moment)).toEqual(['areOutOfRange']);
 });
 
 it('rejects “has seen” for a version that no attempt returned to the client', () => {
