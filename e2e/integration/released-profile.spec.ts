@@ -354,7 +354,7 @@ for (const release of readdirSync(fixturePath('released')))
         await showTab(page, 'Overview');
         // That student's cluster has no data.
         if (release === '00dde93') await inPage(page, (lab) => lab.put('key:1', 1));
-        await expectUndo(page);
+        await expectUndo(page, release === 'eab4b4f76' ? 'door:2' : 'key:1');
         await close();
       });
     });

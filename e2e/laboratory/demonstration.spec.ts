@@ -30,6 +30,9 @@ async function recordConflict(page: Page): Promise<void> {
 async function stepThrough(page: Page): Promise<readonly string[]> {
   const position = page.getByRole('slider', { name: 'Position in the story' });
   await button(page, 'Play').click();
+  // At the first caption, Home changes nothing, and the run would play on.
+  await position.press('End');
+  await expect(position).toHaveAttribute('aria-valuetext', 'now');
   await position.press('Home');
 
   const captions: string[] = [];
