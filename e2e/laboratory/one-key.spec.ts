@@ -57,7 +57,11 @@ async function send(page: Page, operation: 'Put' | 'Delete'): Promise<void> {
   const shown = await page.locator('[data-about]').first().getAttribute('data-about');
   const before = await lastRequest(page);
   await client(page).getByRole('button', { name: operation, exact: true }).click();
-  await expect.poll(async () => (await lastRequest(page))?.request).not.toBe(before?.request);
+  await expect(async () => {
+    // While a hint is on its way, the page asks whether the request should wait for it.
+    if (await button(page, 'After the repair').isVisible()) await button(page, 'Now').click();
+    expect((await lastRequest(page))?.request).not.toBe(before?.request);
+  }).toPass();
   expect(await lastRequest(page)).toMatchObject({ op: operation.toLowerCase(), key: shown });
   await inPage(page, (lab) => lab.runFor(700));
 }
