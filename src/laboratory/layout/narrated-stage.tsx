@@ -16,7 +16,7 @@ const RecordingLength = prefetchedComponent(async () => (await import('../sharin
 const FloatingCards = prefetchedComponent(async () => (await import('../side-column/floating-cards')).FloatingCards);
 
 /** The recipient of a shared run cannot use its author's actions. */
-const WITHOUT_DISABLED_CONTROLS = '[&_[data-controls]_:disabled]:hidden';
+const WITHOUT_DISABLED_CONTROLS = '[&_[data-controls]_:disabled]:hidden [&_[data-controls]:disabled]:hidden';
 
 interface NarratedStageProps {
   /** A row with the `StagePanel` and whatever stands beside it, or takes its place. */
