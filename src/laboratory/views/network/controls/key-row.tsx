@@ -71,8 +71,8 @@ export function KeyRow({ view, shown, room, isNarrow }: KeyRowProps) {
           onClick={() => choose(name, mark)}
           className={`${BUTTON_CLASS} ${
             name === shown
-              ? 'flex min-w-12! shrink-[0.01] border-accent bg-panel font-semibold in-[.exporting]:border-transparent in-[.exporting]:bg-transparent'
-              : `${OTHER_CLASS} min-w-8!`
+              ? 'flex min-w-12! border-accent bg-panel font-semibold in-[.exporting]:border-transparent in-[.exporting]:bg-transparent'
+              : `${OTHER_CLASS} min-w-8! shrink-100`
           }`}
         >
           <bdi translate="no" className="truncate">
