@@ -77,7 +77,7 @@ export function GossipNetwork(props: GossipNetworkProps) {
         className={`select-none ${canCut ? 'cursor-crosshair' : ''} ${canCut && !scrolls ? 'touch-pinch-zoom' : ''}`}
         {...handlers}
       >
-        <Links layout={layout} cut={cut} aimedAt={aimedAt} {...groups} />
+        <Links layout={layout} scale={fitted.scale} cut={cut} aimedAt={aimedAt} {...groups} />
         {[...layout.cards].map(([node, box]) => (
           <GossipCard
             key={node}
@@ -131,6 +131,7 @@ export function describeRestart({ view }: GossipState, subject: NodeId): string 
 
 interface LinksProps {
   readonly layout: GossipLayout;
+  readonly scale: number;
   readonly nodes: readonly NodeId[];
   readonly sides: readonly Side[];
   /** Directions, such as `n1>n2`. */
@@ -165,12 +166,12 @@ function oneWayArrows({ at, length }: LinkPath) {
 }
 
 /** In a larger cluster, only the cut links are drawn. The gap between two sides stands for all links across it. */
-const Links = memo(function Links({ layout, nodes, sides, cut, aimedAt }: LinksProps) {
+const Links = memo(function Links({ layout, scale, nodes, sides, cut, aimedAt }: LinksProps) {
   const { partition, cards } = layout;
   const isNamed = useScreen(({ hidden }) => !hidden.includes('side-name'));
   const places = useMemo(
-    () => (partition ? placeSideLabels(partition, cards, { fontPx: FONT.large, hasAvailability: false }) : []),
-    [partition, cards],
+    () => (partition ? placeSideLabels(partition, cards, { fontPx: FONT.large, scale, hasAvailability: false }) : []),
+    [partition, cards, scale],
   );
 
   const link = (a: NodeId, b: NodeId) => {

@@ -42,6 +42,8 @@ export interface SideLabel extends SidePlace {
 
 interface LabelStyle {
   readonly fontPx: number;
+  /** The factor by which the whole picture is scaled. Default: 1. */
+  readonly scale?: number;
   /** Whether the labels need room to say what their sides can do. */
   readonly hasAvailability: boolean;
   /** The clients' docks, and the room into which they may soon grow. */
@@ -70,13 +72,15 @@ const MARGIN_PX = { card: 3, line: 7 };
 const GRID = { columns: 10, rows: 8 };
 const BAND_FONT_SHARE = 0.62;
 
+const leastFontPx = ({ scale = 1 }: LabelStyle): number => LABEL_FONT_PX / Math.min(1, scale);
+
 /** A side without room for even a letter has no place. */
 export function placeSideLabels(partition: PartitionShape, slots: NetworkLayout['slots'], style: LabelStyle) {
   return partition.regions.flatMap((region): SidePlace | [] => {
     const { side, heading } = region;
     if (heading === undefined) return bestPlace(region, partition, slots, style) ?? [];
 
-    const fontPx = Math.max(LABEL_FONT_PX, BAND_FONT_SHARE * heading.height);
+    const fontPx = Math.max(leastFontPx(style), BAND_FONT_SHARE * heading.height);
     return { side, box: heading, fontPx, lines: 1, isCentred: false };
   });
 }
@@ -105,7 +109,7 @@ function bestPlace(region: SideRegion, partition: PartitionShape, slots: Network
 
   const sizes = cross(style.hasAvailability ? FORMS : NAME_FORMS, FONTS, (form, font) => ({
     ...form,
-    fontPx: Math.max(LABEL_FONT_PX, font.share * style.fontPx),
+    fontPx: Math.max(leastFontPx(style), font.share * style.fontPx),
     cost: form.cost + font.cost,
   })).sort((a, b) => a.cost - b.cost);
 
