@@ -44,7 +44,7 @@ const NO_BEGINNING = 'The beginning of this run is not available, so its guarant
 export class GuaranteeMonitor {
   readonly #lab: ObservableLab;
   readonly #listeners = new Set<() => void>();
-  #shown = EMPTY_SNAPSHOT;
+  #shown = { ...EMPTY_SNAPSHOT, stale: true }; // until the first check
   #checker: GuaranteeChecker | undefined;
   /** Index of the next trace event to scan. */
   #next = 0;
