@@ -100,7 +100,8 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
   await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
-  await expect(page.locator('[data-ring] :is([data-key], circle[data-part=key])')).toHaveCount(6);
+  await expect(page.locator('[data-ring] [data-key]')).toHaveCount(6);
+  await expect(page.locator('[data-enlarged-ring]')).toContainText('hash(cart:alice)'); // the form keeps its key
   await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /put .*ok · 2 acks \(W=2\)/));
   await showTab(page, 'Versions');
   await stageView(page, 'Versions').getByRole('heading', { level: 2 }).getByRole('button').click();

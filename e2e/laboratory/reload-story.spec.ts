@@ -102,6 +102,7 @@ async function viewText(page: Page, view: string): Promise<string> {
 async function storyText(page: Page) {
   const now = await inPage(page, (lab) => lab.now());
   await expect(page.getByTestId('lab-clock')).toHaveText(clockText(now));
+  await viewText(page, 'Overview'); // the form offers Resolve only if the view does not
   const clients: string[] = [];
   for (const name of ['phone', 'laptop']) {
     await clientTab(page, name).click();
