@@ -117,8 +117,9 @@ function inLines(slots: readonly DockSlot[], roomEm: number, isCut: boolean): re
 export function fitSlots(slots: readonly DockSlot[], areaWidth: number, areaHeight: number) {
   const roomEm = areaWidth - DOCK_EM.padding;
   const maxLines = 1 + Math.floor((areaHeight - DOCK_EM.height) / DOCK_EM.line + 0.01);
+  const narrowed = slots.map((slot) => (widthEm(slot, false) > roomEm ? withoutDetail(slot) : slot));
   const versions = [0, ...DROPPED.map((_, i) => i + 1)].flatMap((count) => {
-    const kept = withResult(slots, DROPPED.slice(0, count));
+    const kept = withResult(narrowed, DROPPED.slice(0, count));
     return [inLines(kept, roomEm, false), inLines(kept, roomEm, true)];
   });
 
@@ -131,14 +132,14 @@ export function fitSlots(slots: readonly DockSlot[], areaWidth: number, areaHeig
   };
 }
 
+const withoutDetail = (slot: DockSlot): DockSlot =>
+  slot.kind === 'outcome' ? { ...slot, text: slot.text.replace(/: .*| before partition/, '') } : slot;
+
 /** A dock whose quorum said how the request ended says that in a word once the quorum is dropped. */
 function withResult(slots: readonly DockSlot[], dropped: readonly DockSlot['kind'][]): readonly DockSlot[] {
   const hasOutcome = slots.some(({ kind }) => kind === 'outcome' || (kind === 'lead-in' && !dropped.includes('value')));
   return slots.flatMap((slot): readonly DockSlot[] => {
-    if (!dropped.includes(slot.kind))
-      return slot.kind === 'outcome' && dropped.includes('quorum')
-        ? [{ ...slot, text: slot.text.replace(/: .*| before partition/, '') }]
-        : [slot];
+    if (!dropped.includes(slot.kind)) return [dropped.includes('quorum') ? withoutDetail(slot) : slot];
     if (slot.kind !== 'quorum' || hasOutcome || dropped.includes('outcome')) return [];
     return [{ kind: 'outcome', text: slot.answers.every(({ node }) => node !== undefined) ? 'ok' : '…' }];
   });
