@@ -6,6 +6,7 @@ import { LAG_TEXTS, lagText } from '#simulator/trace/facts/replicas.ts';
 import { actorNotes } from '#simulator/trace/text/shared-text.ts';
 import { shortKey } from '#simulator/trace/text/short-value.ts';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
+import { estimateWidth } from '../picture/geometry/text-fit';
 import { moving } from '../picture/picture-motion';
 import { type Sibling, SiblingChips } from '../picture/sibling-chips';
 import { findKeyRepair, heldBy, type KeyRepair } from './key-repair';
@@ -17,6 +18,7 @@ import type { ShownMerkle } from './use-merkle';
 /** In a narrower panel, the decision is below the replicas. */
 const MIN_ROW_WIDTH = 820;
 const DECISION_WIDTH = 330;
+const NOTE_FONT_PX = 14;
 /** The longest decision on one line, with room for its line breaks. */
 const DECISION_TEXT_WIDTH = 780;
 
@@ -68,14 +70,16 @@ export function KeyPanel({ found, progress, overtakenBy, pair, hasClocks, width,
     const isStale = isBehind && !isSent && !isSettled && !repair.isMutual && lag === LAG_TEXTS.stale;
     const clock = hasClocks ? clockOf((holders ?? records)?.get(node)) : '';
     const had = isBehind && isSent && `had ${valuesText(view.versions.get(key), transfer.before)}`;
-    const note = [clock && (cardWidth > 200 ? `clock ${clock}` : clock), had].filter(Boolean).join(', ');
+    const whole = [clock && (cardWidth > 200 ? `clock ${clock}` : clock), had].filter(Boolean).join(', ');
+    // The old value matters more than the clock, which the other card has too.
+    const note = had && estimateWidth(`${node}  ${whole}`, NOTE_FONT_PX) > cardWidth ? had : whole;
     return (
       <div data-part={`node:${node}`} className="min-w-0 flex-1">
         <p className="flex h-5.5 items-center gap-1.5 px-0.5 text-xs">
           <b translate="no" className="text-sm">
             {node}
           </b>{' '}
-          <span translate="no" title={note} className="truncate text-ink-2">
+          <span translate="no" title={whole} className="truncate text-ink-2">
             {note}
           </span>
         </p>
