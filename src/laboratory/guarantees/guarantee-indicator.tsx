@@ -50,7 +50,7 @@ export function GuaranteeIndicator() {
             type="button"
             data-indicator={state}
             title={text}
-            className={`inline-flex min-h-7 min-w-0 items-center gap-1.5 justify-center rounded-full text-xs border px-2.5 ${look} ${stale ? 'border-dashed' : ''} ${isQuiet ? 'not-focus:aria-[expanded=false]:hidden' : ''}`}
+            className={`inline-flex min-h-7 min-w-24 items-center gap-1.5 justify-center rounded-full text-xs border px-2.5 ${look} ${stale ? 'border-dashed' : ''} ${isQuiet ? 'not-focus:aria-[expanded=false]:hidden' : ''}`}
           >
             <Icon aria-hidden size="0.875rem" className="shrink-0" />
             <span className="line-clamp-2 text-left leading-tight">{text}</span>

@@ -33,7 +33,7 @@ export function NetworkHeader({ frame, scene, view, hasTitle, toolbar }: Network
     <div className={`pointer-events-none absolute inset-0 flex items-start ${spacing} ${shrinkRoom}`}>
       {hasTitle && <KeyTitle {...{ scene, view, isNarrow }} isBesideToolbar={Boolean(toolbar)} />}
       {hasIndicator && (
-        <div data-controls="" className="pointer-events-auto flex! min-w-0 max-w-64 shrink-3">
+        <div data-controls="" className="pointer-events-auto flex! min-w-min max-w-64 shrink-3">
           <GuaranteeSlot />
         </div>
       )}
