@@ -26,6 +26,17 @@ function script(requests: number) {
   return { name: 'script.json', text: JSON.stringify({ steps }) };
 }
 
+/** A tenth of the writes miss n5. Then n2 flushes, compacts and repairs n5. */
+function maintenance(keys: number) {
+  const steps: object[] = Array.from({ length: keys }, (_, i) => ({
+    put: [`isbn/${i}`, { stock: i % 41 }],
+    via: 'n1',
+  }));
+  steps.splice(0.9 * keys, 0, { flush: 'n2' }, { partition: [['n5']] });
+  steps.push({ heal: [] }, { flush: 'n2' }, { compact: 'n2' }, { repair: ['n2', 'n5'] });
+  return { name: 'script.json', text: JSON.stringify({ config: { antiEntropy: false, hintedHandoff: false }, steps }) };
+}
+
 function table(rows: number) {
   const lines = Array.from({ length: rows }, (_, i) => `sku-${i},"Part ${i}, boxed",${i % 500},${i % 90}.95`);
   return { name: 'stock.csv', text: ['sku,name,count,price', ...lines].join('\n') };
@@ -55,6 +66,7 @@ export const COMMAND_JOBS: readonly CommandJob[] = [
     input: script,
     options: (folder) => Object.entries(EXPORTS).flatMap(([option, name]) => [option, join(folder, name)]),
   },
+  { title: (size) => `${size} puts, a flush, a compaction and a repair`, size: 1000, input: maintenance },
   { title: (size) => `An import of ${size} rows`, size: 5000, input: table },
   { title: (size) => `A history of ${size} operations`, size: 5000, input: history },
 ];

@@ -1,5 +1,5 @@
 // Flushes, compacts and repairs the replicas of a catalogue, from a program in Node and from one in the page. It also
-// opens the views, and presses Storage's buttons.
+// opens the views, and presses their buttons.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
@@ -78,6 +78,12 @@ export const measureReplicaJobsInPage = (checkout: string, keys: number): Promis
     await page.locator('[data-table]').first().waitFor();
     const [first, second] = [await compact('n3'), await compact('n4')];
     const merkle = await timeClick(bench, 'radio', 'Merkle', loadedView('merkle'));
+    const repair = await timeClick(
+      bench,
+      'button',
+      'Repair now',
+      `body:has([data-caption^=merkle-]) ${loadedView('merkle')}`,
+    );
 
     return {
       ...calls,
@@ -88,6 +94,7 @@ export const measureReplicaJobsInPage = (checkout: string, keys: number): Promis
         'Flush now': first.flush,
         'Compact now': first.compact,
         'Compact now again': second.compact,
+        'Repair now': repair,
       }),
     };
   });
