@@ -115,11 +115,25 @@ function* readHints(engine: Engine, key: string): Steps<NodeRecords['hints']> {
 
 function* merkleTreesOf(inspected: InspectedNode, changes: readonly RingChange[]) {
   const { node, settings } = inspected;
-  const index = inspected.index ?? (yield* buildMerkleIndex(inspected));
+  const index = inspected.index ?? (yield* scannedMerkleIndex(inspected));
   const ring = sharedRing(settings, changes);
   return rangesOf(ring, settings.n)
     .ofNode(node)
     .map((range) => ({ range: range.name, ...index.treeFor(ring, range) }));
+}
+
+const scanned = new WeakMap<Engine, { readonly lastSequence: number; readonly index: MerkleIndex }>();
+
+/** Scans the disk again only if the node has written to it. */
+function* scannedMerkleIndex(inspected: InspectedNode): Steps<MerkleIndex> {
+  const { engine } = inspected;
+  const { lastSequence } = engine.stats();
+  const known = scanned.get(engine);
+  if (known?.lastSequence === lastSequence) return known.index;
+
+  const index = yield* buildMerkleIndex(inspected);
+  scanned.set(engine, { lastSequence, index });
+  return index;
 }
 
 function* buildMerkleIndex({ settings, engine }: InspectedNode): Steps<MerkleIndex> {

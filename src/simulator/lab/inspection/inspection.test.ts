@@ -13,6 +13,22 @@ const RECORDS = { kind: 'Records', key: 'cart', nodes: NODES } as const;
 const valuesOf = (set: VersionSet | undefined) => set?.siblings.map(({ value }) => value && unwrapValue(value));
 
 describe('lab inspection', () => {
+  it('without anti-entropy, has Merkle trees that follow each write', async () => {
+    await using lab = await create({ nodes: 3, antiEntropy: false, hintedHandoff: false });
+    const differingPairs = async () =>
+      (await lab.inspect({ kind: 'Merkle', changes: [], nodes: NODES.slice(0, 3) })).result.differingCount;
+    await lab.put('cart', 'pen', { w: 3 });
+    expect(await differingPairs()).toBe(0);
+
+    await lab.partition([['n3']]);
+    await lab.put('lamp', 'on', { via: 'n1' });
+    expect([await differingPairs(), await differingPairs()]).toEqual([2, 2]);
+
+    await lab.heal();
+    await lab.repair('n1', 'n3');
+    expect(await differingPairs()).toBe(0);
+  });
+
   it('returns full values and hints, from running and from stopped nodes', async () => {
     const lab = await create({ memtableBytes: 1024 });
     const long = 'x'.repeat(2000);
