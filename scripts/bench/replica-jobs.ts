@@ -8,8 +8,8 @@ import { clickFigures, timeClick } from './clicks';
 import { type Figures, SETTLE_MS, withBenchPage } from './page-scenes';
 import { openPage } from './page-startup';
 
-/** Nothing is repaired unasked, and the memtables hold all keys until they are flushed. */
-const CONFIG = { antiEntropy: false, hintedHandoff: false, memtableBytes: 8 << 20 };
+/** Scheduled repairs are an hour apart, and the memtables hold all keys until they are flushed. */
+const CONFIG = { antiEntropyIntervalMs: 3_600_000, hintedHandoff: false, memtableBytes: 8 << 20 };
 
 /** May run in the page. Leaves n1 and n2 with an SSTable and a memtable each, and n5 without a tenth of the writes. */
 async function writeCatalogue(lab: Lab, keys: number): Promise<void> {
