@@ -2,6 +2,7 @@
 import type { LabTime } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
 import { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
+import { keepStandbyReplay, takeStandbyReplay } from './standby-replay';
 
 interface Prepared {
   readonly at: LabTime;
@@ -25,20 +26,33 @@ export function closePreparedInspector(lab: ObservableLab): void {
   prepared.delete(lab);
 }
 
-/** Returns an inspector that starts with the prepared replay, unless that is already past its first query. */
-export function createInspector(lab: ObservableLab): Pick<PastInspector, 'inspect' | 'prepareForFuture' | 'close'> {
+/**
+ * Returns an inspector that starts with the prepared replay, unless that is already past its first query, or is meant
+ * for another part of the view.
+ */
+export function createInspector(
+  lab: ObservableLab,
+  { takesPrepared = true } = {},
+): Pick<PastInspector, 'inspect' | 'prepareForFuture' | 'close'> {
   let own: PastInspector | undefined;
+  let isForFuture = false;
 
   return {
     inspect(query, at) {
-      own ??= takePrepared(lab, at) ?? new PastInspector(lab);
+      own ??= (takesPrepared ? takePrepared(lab, at) : undefined) ?? new PastInspector(lab);
       return own.inspect(query, at);
     },
     prepareForFuture() {
-      own ??= new PastInspector(lab);
+      own ??= takeStandbyReplay(lab) ?? new PastInspector(lab);
+      isForFuture = true;
       own.prepareForFuture();
     },
-    close: () => own?.close(),
+    close() {
+      if (own !== undefined && isForFuture) keepStandbyReplay(lab, own);
+      else own?.close();
+      own = undefined;
+      isForFuture = false;
+    },
   };
 }
 

@@ -3,12 +3,13 @@
 import { getOrInsert } from '#base/collections.ts';
 import { addTime, type LabTime, type NodeId } from '#base/ids.ts';
 import type { ObservableLab } from '#simulator/lab/api/lab-api.ts';
-import { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
+import type { PastInspector } from '#simulator/lab/inspection/past-inspector.ts';
 import type { TraceLog } from '#simulator/trace/log/trace-log.ts';
 import { setBounded } from '#simulator/trace/views/bounded.ts';
 import type { StorageContents, StorageView, TableView } from '#simulator/trace/views/views.ts';
 import { isLoaded } from '../../selectors/running-load';
 import { userKeys } from '../../selectors/user-keys';
+import { createInspector } from '../../state/prepared-inspector';
 import { type Compaction, type Excerpt, excerptOf } from './compaction-excerpt';
 
 const MAX_KEYS = 10;
@@ -117,4 +118,4 @@ export class CompactionLoader {
 const loaders = new WeakMap<ObservableLab, CompactionLoader>();
 
 export const compactionsOf = (lab: ObservableLab): CompactionLoader =>
-  getOrInsert(loaders, lab, () => new CompactionLoader(lab.trace, new PastInspector(lab)));
+  getOrInsert(loaders, lab, () => new CompactionLoader(lab.trace, createInspector(lab, { takesPrepared: false })));

@@ -72,3 +72,20 @@ it('counts a memtable’s keys, and its heading waits for the picture', async ()
   await press(page.getByRole('slider', { name: 'Position in the story' }), '{ArrowLeft}');
   await expectText(headline, 'n1 compacted');
 });
+
+it('hands its replay of the run to Merkle, and gets it back', async () => {
+  const lab = await mountCluster({ nodes: 3 });
+  await lab.put('pen', 1, { w: 3 });
+  const started = vi.spyOn(window, 'Worker');
+  onTestFinished(() => started.mockRestore());
+  const replays = () => started.mock.calls.filter(([, options]) => options?.name === 'inspection').length;
+
+  await showView('Storage');
+  await expect.poll(replays).toBe(1);
+  await showView('Merkle');
+  await expect.element(button('Repair now')).toBeVisible();
+  await showView('Storage');
+  await button('Compact now').click();
+  await expectTexts(region('Engine').getByCss('[data-fate=kept]'), [/^pen/]);
+  expect(replays()).toBe(1);
+});
