@@ -89,7 +89,9 @@ function replayUntilReady(
   const readyAt = opensEarly ? labTime(Math.min(end, (first?.at ?? 0) + 2 * SETTLED_AFTER_US)) : end;
 
   // Both calls are queued now, so that no command of the user can come between them.
-  const outcome = Promise.all([lab.replayPaused(end), lab.traceHash()]).then(([, hash]): Outcome => {
+  // Hashing is slow, and a branch or another ending has no hash to compare with.
+  const replayed = Promise.all([lab.replayPaused(end), run.trace === undefined ? '' : lab.traceHash()]);
+  const outcome = replayed.then(([, hash]): Outcome => {
     const isSame = matchesTraceHash(run, hash);
     return { isSame, mismatch: isSame ? undefined : mismatchText(run) };
   });
