@@ -534,8 +534,7 @@ export class Evidence {
     if (settings === undefined || !this.view.nodes.has(node)) return;
 
     this.linkChanges ??= this.trace.events({ kind: 'LinkChanged', to: at });
-    for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since, settings))
-      this.note(node, fault);
+    for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since, settings)) this.note(node, fault);
 
     if (truth === 'suspected') this.note(node, { kind: 'state', what: 'reachable', at });
     else this.note(node, { kind: 'unheard', forMs: settings.suspectAfterMs, at });
