@@ -27,8 +27,8 @@ export function closePreparedInspector(lab: ObservableLab): void {
 }
 
 /**
- * Returns an inspector that starts with the prepared replay, unless that is already past its first query, or is meant
- * for another part of the view.
+ * Returns an inspector that starts with the prepared replay, unless that is already past its first query. Only one
+ * inspector can take that replay, so a view's second one sets `takesPrepared` to false.
  */
 export function createInspector(
   lab: ObservableLab,
