@@ -1,47 +1,7 @@
-// Creating and resolving a conflict by keyboard, including screen reader announcements.
+// Seeing a conflict in Versions, and resolving it by touch or with the debugger.
 import { inPage, openQuiet, showDetails, showTab, showVersions, viewTab } from '../support/lab-page';
 import { interceptedTaps } from '../support/readable';
 import { expect, test } from '../support/test';
-
-test('a keyboard user can create a partition, and merge the resulting siblings right after it heals', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  const press = (...keys: readonly string[]) =>
-    keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());
-  const hasPlace = () => page.evaluate(() => document.activeElement !== document.body);
-  await press('w');
-  await expect(page.getByLabel('Key', { exact: true })).toBeFocused();
-  await press('Escape', 'p');
-  const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('button', { name: 'n1' })).toBeFocused();
-  await press('ArrowRight');
-  await expect(dialog.getByRole('button', { name: 'n2' })).toBeFocused(); // Radix moves the focus in a later task
-  await press('Space');
-  await expect(dialog).toContainText('n1 apart from n2, n3, n4 and n5');
-  await press('Space');
-  await expect(dialog).toContainText('n1 and n2 apart from n3, n4 and n5');
-  await dialog.getByRole('button', { name: 'Create partition' }).press('Enter');
-  await expect(dialog).toBeHidden();
-  await inPage(page, async (lab) => {
-    await lab.runFor(8000);
-    await Promise.all([lab.put('cart:alice', ['pen'], { via: 'n1' }), lab.put('cart:alice', ['ink'], { via: 'n4' })]);
-    await lab.heal();
-  });
-
-  await press('Control+k');
-  await page.keyboard.type('conflict');
-  await press('Enter');
-  await expect(dialog.getByRole('listitem')).toHaveCount(2);
-  await expect(dialog).toContainText(/D1.*written at [\d.]+ s via n1/);
-  await expect(dialog).toContainText(/D2.*written at [\d.]+ s via n4/);
-  await dialog.getByRole('button', { name: 'Put merged value' }).press('Enter');
-  await expect(dialog).toBeHidden();
-  await expect.poll(hasPlace).toBe(true);
-  await expect
-    .poll(() => inPage(page, async (lab) => (await lab.get('cart:alice', { all: true })).siblings?.length))
-    .toBe(1);
-});
 
 test('a function that is typed for a key’s siblings in the debugger gives the value that Resolve stores', async ({
   page,
@@ -76,15 +36,6 @@ test('a function that is typed for a key’s siblings in the debugger gives the 
     .toEqual([4]);
 });
 
-test('the command palette finds actions by common synonyms', async ({ page }) => {
-  await openQuiet(page);
-  await page.keyboard.press('Control+k');
-  for (const word of ['put', 'delete', 'resolve', 'conflict', 'hint', 'partition', 'import']) {
-    await page.getByPlaceholder('What do you want to do?').fill(word);
-    await expect(page.getByRole('option').first()).toBeVisible();
-  }
-});
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -110,38 +61,6 @@ test.describe('on a phone', () => {
       expect(await interceptedTaps(page), part).toEqual([]);
     }
   });
-});
-
-test('the Versions view creates siblings, compares two clocks by keyboard and jumps to the events that caused them', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Versions' }).click();
-  const view = page.locator('[data-stage=versions]');
-  await view.getByRole('button', { name: 'Create two siblings' }).click();
-  await expect(view.getByRole('heading', { level: 2 })).toHaveText(
-    'cart:alice has 2 siblings: their writes were concurrent',
-  );
-  await expect(view.locator('[data-deciding]')).toHaveCount(2);
-  await showDetails(page);
-  await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/^(ink|cup)$/, /^(ink|cup)$/]);
-  const comparison = view.getByRole('region', { name: 'Clock comparison' });
-  await expect(comparison).toContainText('D2 and D3 are concurrent');
-
-  const picks = [/^D1, “pen”/, /^D3, “pen, /].map((name) => view.getByRole('button', { name }));
-  for (const pick of picks) await pick.press('Enter');
-  await expect(comparison).toContainText('D3 descends from D1');
-  await expect(view.getByRole('region', { name: 'Selected version' })).toContainText(
-    /with the clock \[.*\], replacing D1 \[n\d:1\]\. Change: \+ (ink|cup)\./,
-  );
-  for (const pick of picks) await pick.press('Enter');
-
-  await view.getByRole('button', { name: /of D3 .* without having seen D2/ }).press('Enter');
-  await expect(view.getByRole('region', { name: 'Why', exact: true })).toContainText('cart:alice has “pen, ink” and');
-  await view.getByRole('button', { name: 'Close' }).click();
-  await expect(view.getByRole('region', { name: 'What happened at each replica' })).toContainText(
-    'not acknowledged to its client',
-  );
 });
 
 test('in a laptop’s window, Versions shows the graph, the replicas and Resolve for a write on each side of a partition', {

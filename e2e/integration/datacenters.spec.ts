@@ -1,12 +1,10 @@
 // Per-request quorums and datacenters, driven through the page's forms.
 import type { Page } from '@playwright/test';
-import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
-import { client, inPage, liveNodes, openQuiet, operations, showTab, toggleLine } from '../support/lab-page';
+import { inPage, openQuiet } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-const level = (page: Page) => client(page).getByLabel('Consistency level');
 const region = (page: Page, name: string) => page.locator(`[data-region-panel=${name}]`);
 const dock = (page: Page, name: string) => page.locator(`[data-client=${name}]`);
 
@@ -15,43 +13,6 @@ async function runCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.type(name);
   await page.getByRole('dialog').getByRole('option', { name }).first().click();
 }
-
-test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
-  await openQuiet(page, TWO_REGIONS);
-  await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
-  const link = page.locator('[data-region-link]');
-  await expect(link).toHaveText('80 ms');
-  await click(page, 'Cut off west');
-  await expect(link).toHaveText('✕ cut');
-
-  await level(page).selectOption('local_quorum');
-  await click(page, 'Put');
-  await toggleLine(operations(page).last(), true);
-  await expect(operations(page).last()).toContainText(/ok.*W=2.*W=local_quorum/);
-  await level(page).selectOption('each_quorum');
-  await click(page, 'Put');
-  await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
-  await expect(dock(page, 'phone')).toContainText(/W=4 n\d✓ n\d✓ ✕ ✕.*unknown/);
-  await click(page, 'Reconnect west');
-
-  const chooseOnLink = async (name: string) => {
-    await link.click();
-    await page.getByRole('menu').getByText(name).click();
-  };
-  await chooseOnLink('Cut only west → east');
-  await expect(link).toHaveText('✕ west → east');
-  await chooseOnLink('Heal');
-  await chooseOnLink('250 ms one way');
-  await expect(page.getByText(/round trip of 500 ms does not fit in replicaTimeoutMs/)).toBeVisible();
-  await chooseOnLink('90 ms one way');
-  await expect(link).toHaveText('90 ms');
-
-  await page.getByLabel('Crash n5').click();
-  await runCommand(page, 'Crash datacenter west');
-  await expect(liveNodes(page)).toHaveCount(4);
-  await page.getByRole('button', { name: /^Undo / }).click();
-  await expect(liveNodes(page)).toHaveCount(7);
-});
 
 test('a first visit reaches a stale read in another region and a regional outage in ten clicks', {
   tag: '@nightly',
@@ -108,23 +69,4 @@ test('the “Quorum calculator”, “Add a node” and design dialogs work with
   await page.getByRole('button', { name: 'Open in the lab' }).first().click();
   await expect(page.getByRole('banner')).toContainText('3 regions · 10 nodes');
   await expect(page.getByLabel('Name of this run')).toHaveValue('sloppy quorum, W = 2');
-});
-
-test('the workload form explains an invalid quorum and accepts a valid one', async ({ page }) => {
-  await openQuiet(page, { consistency: 'cp' });
-  await showTab(page, 'Traffic');
-  await click(page, 'Workload');
-  const form = page.getByRole('form', { name: 'Workload' });
-  await form.getByRole('button', { name: 'Request quorum' }).click();
-  const r = form.getByRole('combobox', { name: 'R', exact: true });
-  await r.selectOption('one');
-  await expect(form.getByRole('alert')).toContainText('to stay linearizable');
-  await r.selectOption('3');
-  await click(page, 'Apply');
-  await click(page, 'Start traffic');
-  await expect(page.locator('[data-headline]')).toContainText('With no fault');
-  const levels = await inPage(page, (lab) =>
-    [...lab.view('requests').recent.values()].filter(({ op }) => op === 'get').map(({ quorum }) => quorum?.r),
-  );
-  expect(new Set(levels)).toEqual(new Set([3]));
 });

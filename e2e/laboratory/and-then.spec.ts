@@ -2,40 +2,18 @@
 import type { Locator, Page } from '@playwright/test';
 import { logUniform, pick, randomStream } from '#base/random.ts';
 import {
-  chooseVia,
   client,
   clientTab,
   inPage,
-  liveNodes,
-  nodeRow,
   openPage,
   openQuiet,
-  operations,
   putByHand,
   runCommand,
-  showTab,
   waitForWorkspace,
 } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
 const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
-const queue = (page: Page) => page.getByTestId('queue');
-const next = (page: Page) => page.getByTestId('next-action');
-
-/** Runs in short steps, because the page sends a queued request only between two of them. */
-const runFor = (page: Page, ms: number) =>
-  inPage(
-    page,
-    async (lab, given) => {
-      for (let passed = 0; passed < given; passed += 20) await lab.runFor(20);
-    },
-    ms,
-  );
-
-async function openPaused(page: Page): Promise<void> {
-  await openQuiet(page);
-  await inPage(page, (lab) => lab.pause());
-}
 
 for (const [seed, requests, tag] of [
   [1, 4, []],
@@ -91,129 +69,15 @@ for (const [seed, requests, tag] of [
     await expect(page.locator('[data-meanwhile]').filter({ hasText: 'Overlapped' })).toHaveCount(0);
   });
 
-test('Heal waits for the put before it, which therefore does not reach its quorum', async ({ page }) => {
-  await openQuiet(page, { w: 3 }, { executor: 'in-process' });
-  await inPage(page, async (lab) => {
-    await lab.partition([['n1', 'n2']]);
-    await lab.speed('auto');
-    await lab.play();
-  });
-  await chooseVia(page, 'n1');
-  await putByHand(page, 'cart:alice', 'pen');
-  await button(page, 'heal 6 links').click();
-
-  await expect(page.locator('[data-caption]')).toContainText('The network heals');
-  await expect(operations(page).last()).toContainText('unknown');
-  await expect(page.locator('[data-meanwhile]')).toHaveCount(0);
-});
-
-test('Now makes a race, a fault can interrupt a write, and the Story says both', async ({ page }) => {
-  await openPaused(page);
-  await putByHand(page, 'seat', 'Alice');
-  await clientTab(page, 'laptop').click();
-  await button(client(page), 'Get').click();
-  await expect(next(page)).toContainText('Next: laptop’s get, after phone’s put.');
-  await button(next(page), 'Now').click();
-  await runFor(page, 200);
-  await expect(operations(page).last()).toContainText('Overlapped phone’s put of “Alice”.');
-
-  await chooseVia(page, 'n2');
-  await putByHand(page, 'seat', 'Bob');
-  await inPage(page, (lab) => lab.runFor(3));
-  await nodeRow(page, 'n2')
-    .getByRole('button', { name: /^crash/i })
-    .click();
-  await runFor(page, 20);
-  await expect(operations(page).last()).toContainText('During this put: n2 crashes.');
-});
-
-test('Now is offered only in a paused lab, for a client’s second request and for a queued fault', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    await lab.pauseNode('n2');
-    await lab.play();
-  });
-  await chooseVia(page, 'n2');
-  await putByHand(page, 'cart:alice', 'pen');
-  await chooseVia(page, 'n1');
-  await button(client(page), 'Get').click();
-  await expect(next(page)).toContainText('which waits for a paused node');
-  await expect(button(next(page), 'Now')).toBeHidden();
-
-  await button(page, 'Pause').click();
-  await button(next(page), 'Now').click();
-  await expect(queue(page)).toContainText('phone gave up on its put');
-
-  await clientTab(page, 'laptop').click();
-  await button(client(page), 'Get').click();
-  await runCommand(page, 'Crash n1');
-  await expect(next(page)).toContainText('Then: crash n1');
-  await button(next(page), 'Now').click();
-  await expect(next(page)).toContainText('Next: crash n1');
-  await button(next(page), 'Now').click();
-  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'NodeKilled' }).length)).toBe(1);
-  expect(
-    await inPage(page, (lab) =>
-      lab.events({ kind: 'RequestAnswered' }).filter((e) => 'outcome' in e && e.outcome === 'ok'),
-    ),
-  ).toEqual([]);
-});
-
-test('a client’s put waits for its get, a double click sends one, and Give up frees the client', async ({ page }) => {
-  await openPaused(page);
-  await putByHand(page, 'seat', 'free');
-  await runFor(page, 200);
-
-  await clientTab(page, 'laptop').click();
-  await button(client(page), 'Get').click();
-  await client(page).getByLabel('Value').fill('Bob');
-  await button(client(page), 'Put').dblclick();
-  await expect(queue(page)).toContainText('laptop is waiting for a response.');
-  await expect(next(page)).toContainText('Next: laptop’s put of “Bob”, after laptop’s get.');
-  await runFor(page, 200);
-  await expect(client(page)).toContainText(/laptop has context .* from its last put/);
-  await expect(page.locator('[data-replica]')).toHaveText([/ Bob$/, / Bob$/, / Bob$/]);
-  expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(3);
-
-  await inPage(page, (lab) => lab.pauseNode('n2'));
-  await chooseVia(page, 'n2');
-  await button(client(page), 'Put').click();
-  await chooseVia(page, 'n1');
-  await button(client(page), 'Get').click();
-  await button(queue(page), 'Give up on the put').click();
-  await runFor(page, 300);
-  await expect(queue(page)).toHaveText(
-    'laptop gave up on its put of “Bob”, so the outcome is unknown unless a late response comes.',
-  );
-  await expect(client(page)).toContainText('from its last get');
-});
-
 test('a reload names the queued requests that it discards', async ({ page }) => {
-  await openPaused(page);
+  await openQuiet(page);
+  await inPage(page, (lab) => lab.pause());
   for (const value of ['Alice', 'Bob']) await putByHand(page, 'seat', value);
-  await expect(next(page)).toContainText('Next: phone’s put of “Bob”');
+  await expect(page.getByTestId('next-action')).toContainText('Next: phone’s put of “Bob”');
 
   await waitForWorkspace(page);
   await page.reload();
   await expect(page.getByText('Never sent, because the page was reloaded: phone’s put of “Bob”.')).toBeVisible();
-});
-
-test('Undo drops an action that is still queued, and does not wait for one that has begun', async ({ page }) => {
-  await openPaused(page);
-  await runCommand(page, 'Crash n2');
-  for (const name of ['phone', 'laptop']) {
-    await clientTab(page, name).click();
-    await button(client(page), 'Get').click();
-  }
-
-  await button(page, 'Undo laptop’s get').click();
-  await button(page, 'Undo the get of “cart:alice”').click();
-  await showTab(page, 'Versions');
-  await expect(button(page, 'Undo crash n2')).toHaveText('Undo');
-  await expect(liveNodes(page)).toHaveCount(4);
-
-  await runFor(page, 500);
-  expect(await inPage(page, (lab) => lab.commandLog().map(({ command }) => command.kind))).toEqual(['Kill']);
 });
 
 test.describe(() => {

@@ -1,17 +1,6 @@
 // Multiple clients in the UI: each keeps its own causal context, so concurrent writes can be made by mouse alone.
 import { seriousViolations } from '../support/accessibility';
-import {
-  client,
-  clientTab,
-  goToResponse,
-  inPage,
-  lasso,
-  openPage,
-  openQuiet,
-  operations,
-  showTab,
-  toast,
-} from '../support/lab-page';
+import { client, clientTab, inPage, lasso, openPage, openQuiet, operations, showTab, toast } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
 test('two clients create siblings across a partition by mouse, and resolving them leaves one value', async ({
@@ -71,24 +60,6 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await expect(value).toHaveValue('["pen","ink","mug"]');
   await press('Put');
   await expect(current).toContainText(/^D6.*pen, ink, mug/);
-});
-
-test('the client panel shows the causal context at the viewed time, and can put without it', async ({ page }) => {
-  await openQuiet(page);
-  const put = client(page).getByRole('button', { name: 'Put', exact: true });
-  await put.click();
-  await expect(client(page)).toContainText(/phone has context n\d:1/);
-  await page.getByRole('button', { name: 'Options', exact: true }).click();
-  await client(page).getByRole('checkbox', { name: 'blind' }).check();
-  await expect(client(page)).toContainText('a blind put omits the context and replaces nothing');
-  await client(page).getByLabel('Value').fill('beside it');
-  await put.click();
-  await showTab(page, 'Versions');
-  await expect(page.locator('[data-version][data-status=sibling]')).toHaveCount(2);
-  await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
-  await expect(client(page)).toContainText('phone has the context of 2 siblings');
-  await goToResponse(operations(page).first());
-  await expect(client(page)).toContainText(/phone has context n\d:1 from its last put/);
 });
 
 test('clients are added, renamed and removed by keyboard; a reload keeps their names and contexts', async ({

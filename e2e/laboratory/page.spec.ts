@@ -7,7 +7,6 @@ import {
   inPage,
   lasso,
   liveNodes,
-  networkLink,
   networkNode,
   nodeName,
   openPage,
@@ -116,31 +115,6 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await expect(operations(page).last()).toContainText(/get session:5678 .*?ok/);
 });
 
-test('clicking a link cuts or heals both directions; clicking an arrowhead affects one direction', async ({ page }) => {
-  await openQuiet(page);
-  const link = networkLink(page, 'n1-n3');
-  const cutLinks = () => inPage(page, (lab) => [...lab.view('links').cut.keys()].sort());
-  await clickOnNetwork(page, link);
-  await expect(link).toHaveAttribute('data-cut', 'both');
-  await page.mouse.down({ clickCount: 2 }); // second click of a double click
-  await page.mouse.up({ clickCount: 2 });
-  await inPage(page, (lab) => lab.runFor(1));
-  expect(await cutLinks()).toEqual(['n1>n3', 'n3>n1']);
-  await expect(page.getByRole('img', { name: 'The link between n1 and n3 is cut.' })).toBeVisible();
-
-  await clickOnNetwork(page, link);
-  await expect(link).toHaveAttribute('data-cut', 'no');
-  expect(await cutLinks()).toEqual([]);
-
-  const { x = 0, y = 0, width = 0, height = 0 } = (await link.locator('path').nth(1).boundingBox()) ?? {};
-  await page.mouse.click(x + 0.94 * width, y + 0.94 * height); // just outside n3's card, below and right of n1's
-  await expect(link).toHaveAttribute('data-cut', 'forth');
-  expect(await cutLinks()).toEqual(['n1>n3']);
-  await page.keyboard.press('u');
-  await expect(link).toHaveAttribute('data-cut', 'no');
-  await expect(toast(page)).toContainText('Undone: cut n1 → n3');
-});
-
 test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
   await openQuiet(page);
   const { x = 0, y = 0, width = 0, height = 0 } = (await networkNode(page, 'n1').boundingBox()) ?? {};
@@ -153,20 +127,6 @@ test('dragging a line across links cuts them all, and one undo heals them all', 
   await expect(page.locator('[data-cut=both]')).toHaveCount(4);
   await page.getByRole('button', { name: /^Undo cut \d+ links$/ }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
-});
-
-test('a node’s card makes room for a menu that opens after it', async ({ page }) => {
-  await openQuiet(page);
-  await page.keyboard.press('2');
-  await expect(page.getByText('0 hints for other nodes')).toBeVisible();
-  // A menu that loads late appears after the click, so the card must not rely on that event.
-  await page.evaluate(() =>
-    window.addEventListener('click', (event) => event.stopPropagation(), { capture: true, once: true }),
-  );
-  await clickOnNetwork(page, networkNode(page, 'n2'));
-
-  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
-  await expect(networkNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
 });
 
 test('writes on both sides of a lasso-drawn partition create siblings, which the conflict dialog resolves', {

@@ -51,19 +51,6 @@ test('a request has its key moments as captions, and its opened line has every s
   await withPlayerOptions(page, (options) => expect(options.getByLabel('Every step')).toBeChecked());
 });
 
-test('Next runs a paused lab to each beat in turn', async ({ page }) => {
-  await openPlaying(page);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await expect.poll(() => transport(page)).toBe('paused');
-  await putByHand(page, 'cart', 'pen');
-  for (const sentence of KEY_MOMENTS) {
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await expect(caption(page)).toHaveText(sentence);
-  }
-  await expect.poll(() => transport(page)).toBe('paused');
-  await expect(page.getByText('You are viewing the past')).toBeHidden();
-});
-
 test('a phone held sideways shows the latest line of the story', { tag: '@nightly' }, async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 340 });
   await openQuiet(page);

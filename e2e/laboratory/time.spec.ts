@@ -3,11 +3,8 @@ import type { Page } from '@playwright/test';
 import { clockText } from '#laboratory/format/numbers.ts';
 import type { Lab } from '#simulator/lab/api/lab-api.ts';
 import {
-  client,
   goToResponse,
   inPage,
-  liveNodes,
-  nodeRow,
   openPage,
   openQuiet,
   operations,
@@ -100,41 +97,6 @@ test('stepping back 20 events and forward again shows the same states in every v
     await expect(viewTab(page, tab === 'Events' ? 'Storage' : tab)).toBeChecked();
     await expect(page.getByText('You are viewing the past')).toBeHidden();
   }
-});
-
-test('dragging the slider back shows history and disables actions until returning to the present', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    await lab.put('k', 'early');
-    await lab.runFor(1000);
-    await lab.kill('n2');
-    await lab.cut('n3', 'n4');
-    await lab.runFor(1000);
-  });
-  await expect(liveNodes(page)).toHaveCount(4);
-  const slider = page.getByRole('slider', { name: 'Position in the story' });
-  const box = await slider.boundingBox();
-  if (box === null) throw new Error('there is no slider');
-  await page.locator('[data-timeline]').hover({ position: { x: box.width - 8, y: box.height / 2 } });
-  await page.mouse.down();
-  await page.mouse.move(box.x, box.y + box.height / 2, { steps: 8 });
-  await page.mouse.up();
-  await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(liveNodes(page)).toHaveCount(5);
-  await expect(page.locator('[data-cut=both]')).toHaveCount(0);
-  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeDisabled();
-  await expect(nodeRow(page, 'n2').getByRole('button', { name: 'Crash n2' })).toBeDisabled();
-  await page.keyboard.press('2');
-  await page.keyboard.press('k');
-  await expect(page.locator('[data-sonner-toast]')).toContainText('You are viewing the past');
-
-  await page.getByRole('button', { name: 'Back to now' }).first().click();
-  await expect(page.getByText('You are viewing the past ·')).toBeHidden();
-  await expect(liveNodes(page)).toHaveCount(4);
-  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeEnabled();
-  expect(await inPage(page, (lab) => lab.commandLog().filter(({ command }) => command.kind === 'Start').length)).toBe(
-    0,
-  );
 });
 
 test('a playing lab pauses while history is viewed and resumes on returning to the present', {

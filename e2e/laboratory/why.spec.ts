@@ -97,20 +97,6 @@ test('a remedy has its rule, opens in What if, and is the second design in Compa
   await expect(page.locator('[data-comparison=finished] [data-design]')).toHaveText([/R = 1, W = 1/, /R = 2, W = 2/]);
 });
 
-test('the remedy for siblings is Resolve', async ({ page }) => {
-  await openQuiet(page, { nodes: 3 });
-  await inPage(page, async (lab) => {
-    await lab.client('phone').put('basket', ['pen']);
-    await lab.client('laptop').put('basket', ['ink']);
-    await lab.client('phone').get('basket');
-    await lab.runFor(200);
-  });
-  await operations(page).last().getByRole('button').first().click();
-  await operations(page).last().getByRole('button', WHY).click();
-  await answer(page).getByRole('button', { name: 'Resolve…' }).click();
-  await expect(page.getByRole('dialog', { name: /Resolve.*basket/ })).toContainText(/pen.*ink|ink.*pen/);
-});
-
 test('a mark in Compare leads to the answer for its request', async ({ page }) => {
   await page.goto('/#compare/concurrent-updates');
   await expect(page.locator('[data-comparison=finished]')).toBeVisible();
@@ -142,26 +128,4 @@ test('an embed says why a put failed', async ({ page }) => {
   await expect(answer(page)).toContainText(/PW=2.*Cause.*n4.*Cut off from n3.*n5.*Down since.*not awaited/);
   await answer(page).getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('[data-ring]').first()).toBeVisible();
-});
-
-test('a low window shows the cause, the remedy and its price at once, and has room to watch the remedy', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 683, height: 325 });
-  await openQuiet(page, { ...NO_REPAIR, r: 1, w: 1 });
-  await inPage(page, async (lab) => {
-    await lab.partition([['n3']]);
-    await lab.client('phone').put('seat', { row: 12, place: 'window' }, { via: 'n1' });
-    await lab.runFor(900);
-    await lab.client('laptop').get('seat', { via: 'n3' });
-    await lab.runFor(200);
-  });
-
-  await page.locator('[data-ring-client=laptop]').getByRole('button', WHY).click();
-  await expect(answer(page).locator('[data-experiments=finished] dt')).toHaveText(['Cause', 'Remedy', 'Price']);
-  await expect(answer(page).locator('dl')).toBeInViewport({ ratio: 0.99 });
-
-  await answer(page).getByRole('button', { name: 'Try in What if' }).click();
-  await expect(page.locator('[data-caption=what-if]')).toBeInViewport();
-  await expect(page.locator('[data-ring] [data-card]')).toHaveCount(3);
 });

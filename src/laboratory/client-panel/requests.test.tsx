@@ -181,3 +181,23 @@ it('a stale read can be made by hand in projector mode, and its row offers Why?'
   await expectText(lastRequest(), /old.*stale/);
   await expect.element(lastRequest().getByRole('button', { name: /^Why/ })).toBeInViewport({ ratio: 1 });
 });
+
+it('the form shows the causal context at the viewed time, and can put without it', async () => {
+  const blind = clientForm().getByRole('checkbox', { name: 'blind' });
+  await mountCluster();
+  await send('Put');
+  await expectText(clientForm(), /phone has context n\d:1/);
+
+  await button('Options').click();
+  await blind.click();
+  await expectText(clientForm(), 'a blind put omits the context and replaces nothing');
+  await send('Put', undefined, 'beside it');
+  await showView('Versions');
+  await expectCount(page.getByCss('[data-version][data-status=sibling]'), 2);
+  await blind.click();
+  await expectText(clientForm(), 'phone has the context of 2 siblings');
+
+  await toggleLine(requestLines().first());
+  await requestLines().first().getByTitle('Go to this moment').click();
+  await expectText(clientForm(), /phone has context n\d:1 from its last put/);
+});

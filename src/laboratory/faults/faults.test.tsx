@@ -78,6 +78,16 @@ it('the command palette finds and runs an action', async () => {
   await expectText(page.getByRole('dialog', { name: 'Ringside' }), 'Play or pause');
 });
 
+it('the command palette finds actions by common synonyms', async () => {
+  await mountCluster();
+  await userEvent.keyboard('{Control>}k{/Control}');
+
+  for (const word of ['put', 'delete', 'resolve', 'conflict', 'hint', 'partition', 'import']) {
+    await page.getByPlaceholder('What do you want to do?').fill(word);
+    await expect.element(page.getByRole('dialog').getByRole('option').first()).toBeVisible();
+  }
+});
+
 it('a node paused from the palette is alive but unresponsive, and resuming it can be undone', async () => {
   await mountCluster({}, LARGE);
   await runCommand('pause n2');

@@ -9,6 +9,9 @@ import {
   expectCount,
   expectText,
   expectTexts,
+  liveNodes,
+  nodeRow,
+  notice,
   press,
   region,
   requestLines,
@@ -16,6 +19,7 @@ import {
   toggleLine,
 } from '../testing/controls';
 import { mountCluster } from '../testing/mount-page';
+import { dragInNetwork } from '../testing/network-pointer';
 
 const beats = () => page.getByCss('[data-beat]');
 const pastBanner = () => page.getByText('You are viewing the past');
@@ -144,4 +148,50 @@ it('Speed has seven controls, and Slower and Faster keep the kind of speed', asy
     await options.getByRole('button', { name }).click();
     await expect.element(button(`Speed ${speed}`)).toBeVisible();
   }
+});
+
+it('Next runs a paused lab to each beat in turn', async () => {
+  const lab = await mountCluster();
+  await lab.put('other', 1);
+  await lab.play();
+  await expectText(captionLine(), 'succeeds');
+  await button('Pause').click();
+  await expect.poll(() => lab.status().transport).toBe('paused');
+
+  await send('Put', 'cart', 'pen');
+  await button('Next').click();
+  await expectCaption('phone puts cart = “pen”. n1 stores it, and sends it to n2 and n5.');
+  await button('Next').click();
+  await expectCaption(/^n1 and n\d acknowledge “pen” \(W=2\), so phone’s put succeeds/);
+
+  await expect.poll(() => lab.status().transport).toBe('paused');
+  await expectCount(pastBanner(), 0);
+});
+
+it('dragging the slider back shows history and disables actions until returning to the present', async () => {
+  const lab = await mountCluster();
+  await lab.put('k', 'early');
+  await lab.runFor(1000);
+  await lab.kill('n2');
+  await lab.cut('n3', 'n4');
+  await lab.runFor(1000);
+  await expectCount(liveNodes(), 4);
+
+  const slider = await page.getByRole('slider', { name: 'Position in the story' }).findElement();
+  const { left, right, top, height } = slider.getBoundingClientRect();
+  const y = top + height / 2;
+  await dragInNetwork({ x: right - 8, y }, { x: left, y });
+  await expect.element(pastBanner()).toBeVisible();
+  await expectCount(liveNodes(), 5);
+  await expectCount(page.getByCss('[data-cut=both]'), 0);
+  await expect.element(button('Put')).toBeDisabled();
+  await expect.element(nodeRow('n2').getByRole('button', { name: 'Crash n2' })).toBeDisabled();
+  await userEvent.keyboard('2k');
+  await expectText(notice(), 'You are viewing the past');
+
+  await page.getByRole('button', { name: 'Back to now' }).first().click();
+  await expectCount(page.getByText('You are viewing the past ·'), 0);
+  await expectCount(liveNodes(), 4);
+  await expect.element(button('Put')).toBeEnabled();
+  expect(lab.commandLog().filter(({ command }) => command.kind === 'Start')).toEqual([]);
 });

@@ -2,12 +2,13 @@
 // Resolving a lecture's conflict: where Resolve appears, what its dialog shows, and the caption after the put.
 
 import { expect, it } from 'vitest';
-import { page } from 'vitest/browser';
+import { page, userEvent } from 'vitest/browser';
 import { TitleFrame } from '../layout/title-frame';
 import { useUiStore } from '../state/ui-store';
+import { expectCount, expectText, press, runCommand } from '../testing/controls';
 import { ADA, healAndRead, USER, writeOnBothSides } from '../testing/lecture-run';
 import { createLab, mount, playUntil, textProblems } from '../testing/mount';
-import { mountLaboratory } from '../testing/mount-page';
+import { mountCluster, mountLaboratory } from '../testing/mount-page';
 import { VersionsFigure } from '../views/versions/versions-figure';
 import { ResolveDialog } from './resolve-dialog';
 
@@ -148,4 +149,35 @@ it('has Shrink where Enlarge was', async () => {
   const underPointer = () => document.elementFromPoint(x + width / 2, y + height / 2)?.closest('button')?.ariaLabel;
   await expect.poll(underPointer).toBe('Shrink the hash ring');
   expect(textProblems()).toEqual([]);
+});
+
+it('a keyboard user can create a partition, and merge the resulting siblings right after it heals', async () => {
+  const lab = await mountCluster();
+  const dialog = page.getByRole('dialog');
+  await userEvent.keyboard('w');
+  await expect.element(page.getByLabelText('Key', { exact: true })).toHaveFocus();
+
+  await userEvent.keyboard('{Escape}p');
+  await expect.element(dialog.getByRole('button', { name: 'n1' })).toHaveFocus();
+  await userEvent.keyboard('{ArrowRight}');
+  await expect.element(dialog.getByRole('button', { name: 'n2' })).toHaveFocus(); // Radix moves it in a later task
+  await userEvent.keyboard(' ');
+  await expectText(dialog, 'n1 apart from n2, n3, n4 and n5');
+  await userEvent.keyboard(' ');
+  await expectText(dialog, 'n1 and n2 apart from n3, n4 and n5');
+  await press(dialog.getByRole('button', { name: 'Create partition' }), '{Enter}');
+  await expectCount(dialog, 0);
+
+  await lab.runFor(8000);
+  await Promise.all([lab.put('cart:alice', ['pen'], { via: 'n1' }), lab.put('cart:alice', ['ink'], { via: 'n4' })]);
+  await lab.heal();
+
+  await runCommand('conflict');
+  await expectCount(dialog.getByRole('listitem'), 2);
+  await expectText(dialog, /D1.*written at [\d.]+ s via n1/);
+  await expectText(dialog, /D2.*written at [\d.]+ s via n4/);
+  await press(dialog.getByRole('button', { name: 'Put merged value' }), '{Enter}');
+  await expectCount(dialog, 0);
+  await expect.poll(() => document.activeElement).not.toBe(document.body);
+  await expect.poll(async () => (await lab.get('cart:alice', { all: true })).siblings).toHaveLength(1);
 });

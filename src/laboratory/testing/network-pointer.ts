@@ -1,4 +1,4 @@
-// Drags the real mouse over the network's picture.
+// Clicks and drags with the real mouse in the network's picture.
 
 import { userEvent } from 'vitest/browser';
 import { assert } from '#base/assert.ts';
@@ -12,10 +12,17 @@ export function middleOf(selector: string): Point {
   return centreOf(element.getBoundingClientRect());
 }
 
+function inBody(at: Point): Point {
+  const { x, y } = document.body.getBoundingClientRect();
+  return { x: at.x - x, y: at.y - y };
+}
+
+/** The point is in the window's coordinates. */
+export const clickInNetwork = (at: Point, { clickCount = 1 } = {}): Promise<void> =>
+  userEvent.click(document.body, { position: inBody(at), clickCount, force: true });
+
 /** Both points are in the window's coordinates. */
 export async function dragInNetwork(from: Point, to: Point): Promise<void> {
-  const { x, y } = document.body.getBoundingClientRect();
-  const inBody = (at: Point) => ({ x: at.x - x, y: at.y - y });
   const positions = { sourcePosition: inBody(from), targetPosition: inBody(to) };
   await userEvent.dragAndDrop(document.body, document.body, { ...positions, steps: 4, force: true });
 }

@@ -3,6 +3,8 @@
 
 /** What `recordCanvasTexts` adds to a canvas. The boxes are in CSS px, relative to the canvas. */
 export interface DrawnTexts {
+  /** The font size of each text, in px. */
+  readonly written?: ReadonlyMap<string, number>;
   readonly textBoxes?: readonly (Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'> & { readonly text: string })[];
 }
 

@@ -8,9 +8,9 @@ import { preferenceListOf } from '#simulator/lab/settings/ring-queries.ts';
 import type { ConfigInput } from '../../context/page-context';
 import { setKey } from '../../state/selected-key';
 import { useUiStore } from '../../state/ui-store';
-import { button } from '../../testing/controls';
+import { button, expectText, press, showView } from '../../testing/controls';
 import { createLab, type MountOptions, narration, screenshot, textProblems } from '../../testing/mount';
-import { mountLaboratory } from '../../testing/mount-page';
+import { mountCluster, mountLaboratory } from '../../testing/mount-page';
 
 const BLACKBOARD = { nodes: 3, merkleBuckets: 4, hintedHandoff: false };
 const FRUIT = 'apple banana cherry date elder fig grape kiwi lemon mango olive peach'.split(' ');
@@ -198,4 +198,25 @@ it('keeps a chosen range when a move through the story changes the key', async (
   setKey('apple', 'move');
   await expect.poll(() => useUiStore.getState().merkle?.range).toBe(other);
   await expect.element(picker).toHaveValue(other);
+});
+
+it('works by keyboard with 1,024 buckets, even with anti-entropy off', async () => {
+  const lab = await mountCluster({ nodes: 3, merkleBuckets: 1024, antiEntropy: false });
+  const item = (name: RegExp) => page.getByRole('treeitem', { name });
+  await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, i)));
+  await lab.partition([['n3']]);
+  await Promise.all(Array.from({ length: 30 }, (_, i) => lab.put('cart', i, { via: 'n1' })));
+
+  await showView('Merkle');
+  await expect.poll(headline).toBe('n1 and n3 differ in 1 of 201 keys');
+  await expectText(page.getByCss('[data-view=merkle]'), 'Anti-entropy is off in this cluster');
+  await expect.poll(textOf('[data-found=cart]')).toMatch(/n3 is stale \(no value\).*30 siblings/);
+
+  await press(item(/^root/), '{ArrowRight}');
+  await expect.element(item(/^buckets 0 to 511/)).toHaveFocus();
+  await press(item(/keys skipped/).first(), '{Enter}');
+  await expect.element(page.getByCss('[data-view=merkle] [data-key^="key "]').first()).toBeVisible();
+
+  await page.viewport(390, 844);
+  await expect.element(item(/^bucket \d+: differs/)).toBeVisible();
 });
