@@ -158,7 +158,7 @@ test('the demo tells each step, its result, and then the takeaway', async () => 
     'n3 has acknowledged the hint, so n2 deletes it.',
     'n1 and n4 compare their Merkle trees.',
     'n4 receives the missing version',
-    'The phone has read both siblings, and puts one merged cart.',
+    'The phone reads both siblings, and puts one merged cart.',
     'n1 returns both “pen, ink” and “pen, cup” to phone, which must merge these siblings.',
     'Both sides accepted writes during the partition, and neither write was lost.',
   );
