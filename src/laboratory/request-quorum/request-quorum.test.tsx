@@ -50,7 +50,7 @@ it('with a datacenter cut off, local_quorum requests succeed and each_quorum req
   await chooseOnLink('90 ms one way');
   await expectTexts(link, ['90 ms']);
 
-  await button('Crash n5').click();
+  await page.getByLabelText('Crash n5').click();
   await runCommand('Crash datacenter west');
   await expectCount(liveNodes(), 4);
   await button(/^Undo /).click();

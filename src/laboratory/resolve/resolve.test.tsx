@@ -1,11 +1,12 @@
 // @module-tag long
 // Resolving a lecture's conflict: where Resolve appears, what its dialog shows, and the caption after the put.
 
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import { trackFocus } from '../keyboard/focus';
 import { TitleFrame } from '../layout/title-frame';
 import { useUiStore } from '../state/ui-store';
-import { expectCount, expectText, press, runCommand } from '../testing/controls';
+import { expectCount, expectText, press } from '../testing/controls';
 import { ADA, healAndRead, USER, writeOnBothSides } from '../testing/lecture-run';
 import { createLab, mount, playUntil, textProblems } from '../testing/mount';
 import { mountCluster, mountLaboratory } from '../testing/mount-page';
@@ -152,6 +153,7 @@ it('has Shrink where Enlarge was', async () => {
 });
 
 it('a keyboard user can create a partition, and merge the resulting siblings right after it heals', async () => {
+  onTestFinished(trackFocus()); // as the app does
   const lab = await mountCluster();
   const dialog = page.getByRole('dialog');
   await userEvent.keyboard('w');
@@ -172,7 +174,10 @@ it('a keyboard user can create a partition, and merge the resulting siblings rig
   await Promise.all([lab.put('cart:alice', ['pen'], { via: 'n1' }), lab.put('cart:alice', ['ink'], { via: 'n4' })]);
   await lab.heal();
 
-  await runCommand('conflict');
+  await userEvent.keyboard('{Control>}k{/Control}');
+  await page.getByPlaceholder('What do you want to do?').fill('conflict');
+  await expectText(page.getByRole('option', { selected: true }), 'Resolve cart:alice');
+  await userEvent.keyboard('{Enter}');
   await expectCount(dialog.getByRole('listitem'), 2);
   await expectText(dialog, /D1.*written at [\d.]+ s via n1/);
   await expectText(dialog, /D2.*written at [\d.]+ s via n4/);

@@ -26,7 +26,10 @@ it('the remedy for siblings is Resolve', async () => {
 
 it('a low window shows the cause, the remedy and its price at once, and has room to watch the remedy', async () => {
   const noRepair = { hintedHandoff: false, readRepair: false, antiEntropy: false };
-  const lab = await mountCluster({ nodes: 3, r: 1, w: 1, ...noRepair }, { window: [683, 325] });
+  const lab = await mountCluster(
+    { nodes: 3, r: 1, w: 1, ...noRepair },
+    { window: [683, 325], ui: { selectedKey: 'seat' } },
+  );
   await lab.partition([['n3']]);
   await lab.client('phone').put('seat', { row: 12, place: 'window' }, { via: 'n1' });
   await lab.runFor(900);
