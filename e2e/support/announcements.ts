@@ -1,5 +1,6 @@
 // What the page gives a screen reader to say.
 import type { Page } from '@playwright/test';
+import { findControlsInLiveRegions } from '#laboratory/testing/live-regions.ts';
 
 /** Records from the next page load on. Returns a function that gives the announcements so far, one on each line. */
 export async function recordAnnouncements(page: Page): Promise<() => Promise<string>> {
@@ -13,10 +14,5 @@ export async function recordAnnouncements(page: Page): Promise<() => Promise<str
   return () => page.evaluate(() => (window as unknown as { announced: string[] }).announced.join('\n'));
 }
 
-/** A screen reader speaks such a control apart from its sentence, and the parts in any order. */
-export const controlsInLiveRegions = (page: Page): Promise<string[]> =>
-  page.evaluate(() => {
-    const regions = ':is([aria-live], [role=status], [role=alert], [role=log], output):not([aria-live=off])';
-    const controls = ':is(a[href], button, input, select, textarea, summary, [tabindex="0"])';
-    return [...document.querySelectorAll(`${regions} ${controls}`)].map(({ outerHTML }) => outerHTML.slice(-200));
-  });
+export const controlsInLiveRegions = (page: Page): Promise<readonly string[]> =>
+  page.evaluate(findControlsInLiveRegions);

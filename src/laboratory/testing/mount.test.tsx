@@ -5,7 +5,7 @@ import { useScreen } from '../screen/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { StageView } from '../views/stage-view';
 import { createLab, mount, nextCaption, playUntil, screenshot, textProblems } from './mount';
-import { mountLaboratory } from './mount-page';
+import { mountCluster, mountLaboratory } from './mount-page';
 
 it('types, clicks and plays captions in the whole laboratory', async () => {
   const lab = await mountLaboratory({ ui: { theme: 'dark' } });
@@ -67,4 +67,15 @@ it('fails a wait for something that never appears', async () => {
   await mount(null);
   const wait = async () => await expect.element(page.getByText('absent'), { timeout: 100 }).toBeVisible();
   await expect(wait()).rejects.toThrow(/absent/);
+});
+
+it.fails('fails a test of a cluster that logs an error', { tags: 'long' }, async () => {
+  await mountCluster();
+  // biome-ignore lint/suspicious/noConsole: the check under test watches the console
+  console.error('a planted error');
+});
+
+it.fails('fails a test of a cluster that has a control in a live region', { tags: 'long' }, async () => {
+  await mountCluster();
+  page.getByRole('main').element().setAttribute('aria-live', 'polite');
 });
