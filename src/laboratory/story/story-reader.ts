@@ -85,7 +85,7 @@ export class StoryReader {
     if (isGuided !== last.isGuided || recording !== last.recording) return true;
 
     const hasOtherReplicas = recording === undefined && !areSameReplicas(replicasIn(open), replicasIn(last.open));
-    return (hasOtherKey || hasOtherReplicas) && this.story.dependsOnSelection;
+    return (hasOtherKey && this.story.dependsOnKey) || (hasOtherReplicas && this.story.dependsOnReplicas);
   }
 
   private noteGossipView(open: OpenView): void {

@@ -39,8 +39,8 @@ interface Summary {
 export class BeatList {
   /** Increments whenever a beat changes. */
   revision = 0;
-  /** Whether another selection could have given other beats. */
-  dependsOnSelection = false;
+  /** Whether another selected key could have given other beats. */
+  dependsOnKey = false;
   private at = labTime(0);
   private index = 0;
   private keysOnlyIn: Beat['onlyIn'];
@@ -145,7 +145,7 @@ export class BeatList {
   }
 
   isSelected(key: string): boolean {
-    this.dependsOnSelection = true;
+    this.dependsOnKey = true;
     return key === this.selectedKey;
   }
 

@@ -58,6 +58,8 @@ interface Burst {
 
 export class MerkleBeats {
   selected: SelectedReplicas = {};
+  /** Whether other `selected` replicas could have made the story follow another round. */
+  dependsOnReplicas = false;
   private followed: FollowedRound | undefined;
   /** When the last followed round began, and when a round was last passed over for a selected one. */
   private followedAt = Number.NEGATIVE_INFINITY;
@@ -171,11 +173,13 @@ export class MerkleBeats {
     const isInBurst = at - (this.burst?.lastAt ?? Number.NEGATIVE_INFINITY) < REPAIR_BURST_US;
     if (!this.followsUser) return requested || (isQuiet && !isInBurst) ? {} : undefined;
 
-    list.dependsOnSelection = true;
+    list.dependsOnKey = true;
     const key = list.selectedKey;
     const repairsKey = key !== undefined && this.isInRange(key, range) && this.differ(key, node, peer);
     const choice = repairsKey ? { key } : {};
     if (requested) return choice;
+
+    this.dependsOnReplicas = true;
     if (selected.round !== undefined) return round === selected.round ? choice : undefined;
     if (!isQuiet) return undefined;
     if (selected.range === undefined ? repairsKey : range === selected.range) return choice;

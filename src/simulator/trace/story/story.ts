@@ -83,7 +83,7 @@ export class Story {
     return this.list.selectedKey;
   }
 
-  /** Applies to later events. Unless `dependsOnSelection`, the beats so far are also those of the new key. */
+  /** Applies to later events. Unless `dependsOnKey`, the beats so far are also those of the new key. */
   set key(key: string | undefined) {
     this.list.selectedKey = key;
   }
@@ -103,9 +103,14 @@ export class Story {
     return this.list.revision;
   }
 
-  /** Whether another key or other replicas could have given other beats. */
-  get dependsOnSelection(): boolean {
-    return this.list.dependsOnSelection;
+  /** Whether another key could have given other beats. */
+  get dependsOnKey(): boolean {
+    return this.list.dependsOnKey;
+  }
+
+  /** Whether other replicas could have made the story follow another round. */
+  get dependsOnReplicas(): boolean {
+    return this.rounds.dependsOnReplicas;
   }
 
   /** REQUIRES: events are added in trace order; `index` is the event's trace index, and `next` follows it, if any does. */
