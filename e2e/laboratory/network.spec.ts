@@ -1,4 +1,5 @@
 // The main picture on other devices, and with other clusters.
+import {
   clickOnNetwork,
   client,
   clientTab,
