@@ -1,10 +1,12 @@
 // Per-request quorums and datacenters, driven through the page's forms.
 import type { Page } from '@playwright/test';
-import { inPage, openQuiet } from '../support/lab-page';
+import { TWO_REGIONS } from '#simulator/lab/settings/region-presets.ts';
+import { client, inPage, liveNodes, openQuiet, operations, toggleLine } from '../support/lab-page';
 import { expect, test } from '../support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
+const level = (page: Page) => client(page).getByLabel('Consistency level');
 const region = (page: Page, name: string) => page.locator(`[data-region-panel=${name}]`);
 const dock = (page: Page, name: string) => page.locator(`[data-client=${name}]`);
 
@@ -13,6 +15,43 @@ async function runCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.type(name);
   await page.getByRole('dialog').getByRole('option', { name }).first().click();
 }
+
+test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
+  await openQuiet(page, TWO_REGIONS);
+  await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
+  const link = page.locator('[data-region-link]');
+  await expect(link).toHaveText('80 ms');
+  await click(page, 'Cut off west');
+  await expect(link).toHaveText('✕ cut');
+
+  await level(page).selectOption('local_quorum');
+  await click(page, 'Put');
+  await toggleLine(operations(page).last(), true);
+  await expect(operations(page).last()).toContainText(/ok.*W=2.*W=local_quorum/);
+  await level(page).selectOption('each_quorum');
+  await click(page, 'Put');
+  await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
+  await expect(dock(page, 'phone')).toContainText(/W=4 n\d✓ n\d✓ ✕ ✕.*unknown/);
+  await click(page, 'Reconnect west');
+
+  const chooseOnLink = async (name: string) => {
+    await link.click();
+    await page.getByRole('menu').getByText(name).click();
+  };
+  await chooseOnLink('Cut only west → east');
+  await expect(link).toHaveText('✕ west → east');
+  await chooseOnLink('Heal');
+  await chooseOnLink('250 ms one way');
+  await expect(page.getByText(/round trip of 500 ms does not fit in replicaTimeoutMs/)).toBeVisible();
+  await chooseOnLink('90 ms one way');
+  await expect(link).toHaveText('90 ms');
+
+  await page.getByLabel('Crash n5').click();
+  await runCommand(page, 'Crash datacenter west');
+  await expect(liveNodes(page)).toHaveCount(4);
+  await page.getByRole('button', { name: /^Undo / }).click();
+  await expect(liveNodes(page)).toHaveCount(7);
+});
 
 test('a first visit reaches a stale read in another region and a regional outage in ten clicks', {
   tag: '@nightly',
